@@ -15,7 +15,8 @@ trap 'rm -rf "$work"' EXIT
 
 # These packages have no hot loops, so inlining there only makes the program larger.
 cold='client/internal/ui/...screen... client/internal/ui/...form client/internal/feature/... client/internal/...guide...
-    shared/protocol shared/domain/meeting
+    client client/internal/controller client/internal/core/device client/internal/ui/app client/internal/ui/shell client/internal/ui/display
+    client/internal/ui/filepicker client/internal/ui/...list client/internal/ui/kit/dropdown client/internal/ui/kit/chart shared/protocol shared/domain/meeting
     shared/domain/official shared/domain/org shared/domain/poll shared/domain/roster shared/domain/secretariat shared/domain/task'
 # no_animations stops Fyne's text cursor, which an HTML input covers. Its blinking repaints the window a dozen times a second.
 build() {

@@ -178,7 +178,7 @@ func (r *Replica) applyTasksRollback(m protocol.Message, effects *Effects) error
 	for _, x := range was.All() {
 		if now, there := r.tasks.confirmedTasks.Task(x.ID); !there || now.UpdatedAt.Before(x.UpdatedAt) {
 			title, _, _ := strings.Cut(x.Description, "\n")
-			effects.LostByServerRestore = append(effects.LostByServerRestore, title)
+			effects.LostByServerRestore = append(effects.LostByServerRestore, strings.TrimSuffix(title, "."))
 		}
 	}
 	return nil

@@ -267,6 +267,7 @@ func TestLateBallotIsNotCounted(t *testing.T) {
 			h.closeAndAnnounceVote()
 			back := startVoter(t, h.memberCacheDir, 0)
 			back.waitFor("too late", func() bool { b, ok := back.Votes.Ballot(h.voteRef); return ok && b.BallotState == votes.BallotLate })
+			back.waitFor("the notice", func() bool { return back.gotNotice(votes.CodeBallotLate) })
 			if r := h.currentVoteRow().Result; r == nil || r.BallotCount != 0 {
 				t.Errorf("the ballot was counted anyway: %+v", r)
 			}

@@ -155,8 +155,15 @@ func (v Voting) VerdictSentence(r poll.Result) poll.Phrase {
 		r.Reason = poll.Tied // the Chairman's vote is unknown, but not because they were absent or did not vote
 	}
 	sentence := r.WithSilenceNote(r.VerdictSentence(v.Plan.Poll))
-	if v.Plan.InAdvance && r.Reason == poll.NoQuorum {
+	switch {
+	case v.Plan.InAdvance && r.Reason == poll.NoQuorum:
 		sentence = ConsultationVerdict(r)
+	case v.Plan.Kind != Election: // a proposal is chosen, and a candidate is elected
+	case sentence.Key == "vote.result.elected":
+		sentence.Key = "vote.matter.elected"
+	case sentence.Key == "vote.result.elected_some":
+		winners, _ := sentence.Args[0].(poll.Phrase)
+		sentence = poll.Phrase{Key: "vote.matter.elected_some", Args: []any{winners, r.Rule.Seats - len(winners.Args)}}
 	}
 	if v.State == Annulled {
 		return poll.Phrase{Key: "vote.result.annulled", Args: []any{sentence}}

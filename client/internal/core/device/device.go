@@ -240,6 +240,7 @@ func (d *Device) OnNotice(f func(UserNotice)) (cancel func()) {
 	n := d.nextSubscriberID
 	d.nextSubscriberID++
 	d.noticeHandlers[n] = f
+	d.signalNotices()
 	return func() {
 		d.mu.Lock()
 		defer d.mu.Unlock()
@@ -303,6 +304,10 @@ func (d *Device) PostNotice(n UserNotice) {
 	d.mu.Lock()
 	d.notices = append(d.notices, n)
 	d.mu.Unlock()
+	d.signalNotices()
+}
+
+func (d *Device) signalNotices() {
 	select {
 	case d.noticeReady <- struct{}{}:
 	default:
@@ -322,8 +327,10 @@ func (d *Device) dispatchLoop() {
 			}
 		case <-d.noticeReady:
 			d.mu.Lock()
-			all := d.notices
-			d.notices = nil
+			var all []UserNotice
+			if len(d.noticeHandlers) > 0 { // a refusal can arrive before the screens exist
+				all, d.notices = d.notices, nil
+			}
 			d.mu.Unlock()
 			for _, n := range all {
 				for _, f := range copyMapValues(&d.mu, d.noticeHandlers) {

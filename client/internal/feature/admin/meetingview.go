@@ -128,7 +128,11 @@ func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProble
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_chairman"})
 	}
 	if v.MemberCount > 0 && len(c.View.Roster.RulesFor(c.State.Body)) == 0 && c.View.Me.IsSecretary() {
-		out = append(out, PublishProblem{MessageKey: "desk.lacking_rules"})
+		problem := PublishProblem{MessageKey: "desk.lacking_rules"}
+		if len(c.View.Roster.VotingRules) > 0 { // none is the body's
+			problem.MessageKey = "desk.lacking_body_rules"
+		}
+		out = append(out, problem)
 	}
 	if len(c.View.Roster.Org.IssuingBody(c.State.Body).Documents) == 0 {
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_issuing"})

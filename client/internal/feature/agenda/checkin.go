@@ -23,10 +23,10 @@ func (c CheckInStatus) NeedsCheckIn() bool { return c.CanCheckIn && c.Presence !
 // delay prevents people who are leaving from checking in to the next sitting by mistake.
 const checkInDelayAfterSitting = 30 * time.Minute
 
-// SittingJustEnded reports whether a sitting ended within checkInDelayAfterSitting.
+// SittingJustEnded reports whether a sitting ended within checkInDelayAfterSitting, and the next roll call has not begun.
 func SittingJustEnded(s meeting.State, now time.Time) bool {
 	n := len(s.Sittings)
-	return s.Phase == meeting.Adjourned && n > 0 && now.Sub(s.Sittings[n-1].Ended) <= checkInDelayAfterSitting
+	return s.Phase == meeting.Adjourned && n > 0 && len(s.Attendance) == 0 && now.Sub(s.Sittings[n-1].Ended) <= checkInDelayAfterSitting
 }
 
 func (c MeetingContext) checkIn() CheckInStatus {

@@ -58,15 +58,28 @@ func (c MeetingContext) CalendarTime() time.Time {
 
 // WouldAcceptCommand reports whether the command would be accepted.
 func (c MeetingContext) WouldAcceptCommand(cmd meeting.Command) bool {
-	_, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, IsRoomSecretary: c.View.Me.IsSecretary(), IsClockInDoubt: c.View.IsClockInDoubt}, cmd, c.Now)
+	_, err := meeting.Decide(c.State, c.actor(), cmd, c.Now)
 	return err == nil
 }
 
 // WouldCommandChangeState reports whether the command would be accepted and would change the meeting's state, that is,
 // produce at least one event.
 func (c MeetingContext) WouldCommandChangeState(cmd meeting.Command) bool {
-	events, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, IsRoomSecretary: c.View.Me.IsSecretary(), IsClockInDoubt: c.View.IsClockInDoubt}, cmd, c.Now)
+	events, err := meeting.Decide(c.State, c.actor(), cmd, c.Now)
 	return err == nil && len(events) > 0
+}
+
+// After returns the context as it would be after a command. A refused command changes nothing.
+func (c MeetingContext) After(cmd meeting.Command) MeetingContext {
+	events, _ := meeting.Decide(c.State, c.actor(), cmd, c.Now)
+	for _, e := range events {
+		c.State = meeting.Apply(c.State, e)
+	}
+	return c
+}
+
+func (c MeetingContext) actor() meeting.Actor {
+	return meeting.Actor{Person: c.Me, IsRoomSecretary: c.View.Me.IsSecretary(), IsClockInDoubt: c.View.IsClockInDoubt}
 }
 
 // Status returns the header status, including this meeting's download progress.

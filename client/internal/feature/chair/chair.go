@@ -25,7 +25,7 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	out.NextStep, out.Alternative, out.Stage = c.nextSteps()
 	out.Quorum, out.Guests = rollcall.QuorumForAttendanceList(c.MeetingContext), rollcall.BuildGuestsView(c.MeetingContext)
 	if out.NextStep.Kind == StepOpenSitting {
-		out.OpeningQuorum = rollcall.QuorumOf(c.MeetingContext)
+		out.OpeningQuorum = rollcall.QuorumAfter(c.MeetingContext, out.NextStep.command) // which checks the chair in
 	}
 	out.Followers = v.Followers[protocol.ItemStream(meetingID, string(s.Current))]
 	for _, who := range s.Contents[s.Current].PresenterRequests {

@@ -168,3 +168,30 @@ func TestQuorumMatchesRollCallAfterSittingEnds(t *testing.T) {
 		t.Errorf("during the sitting %+v; after it %+v, and for the next one %+v", during, v.Quorum, v.OpeningQuorum)
 	}
 }
+
+func TestOpeningCountsTheChairWhoOpens(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 0)
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Member: true, Roles: []meeting.Role{meeting.Chair}}})
+	m.MustExecute("van", meeting.Publish{})
+	before := consoleView(m.View("tuong"), "m", agendatest.CommandTime).OpeningQuorum
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	if after := consoleView(m.View("tuong"), "m", agendatest.CommandTime).Quorum; before != after || after.Present != 1 {
+		t.Errorf("%+v before the opening, and %+v after it", before, after)
+	}
+}
+
+func TestRollCallCanStartRightAfterASitting(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 0)
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.EndSitting{})
+	canCheckIn := func() bool { return consoleView(m.View("ngan"), "m", agendatest.CommandTime).CheckIn.CanCheckIn }
+	if canCheckIn() {
+		t.Error("a member who leaves is asked to check in")
+	}
+	if m.MustExecute("van", meeting.RecordPresence{As: attendance.Present}); !canCheckIn() {
+		t.Error("the secretary has started the roll call, but members cannot check in")
+	}
+}

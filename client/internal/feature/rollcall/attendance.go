@@ -55,6 +55,8 @@ type AttendanceView struct {
 	HasSitting bool
 	// SittingNumber is the number of the listed sitting, for use in attendance commands.
 	SittingNumber int
+	// CanStartNext means that the listed sitting has just ended, and that the user may start the next roll call by checking in.
+	CanStartNext bool
 	// CanRecordAttendance means that the user may record other people's attendance.
 	CanRecordAttendance bool
 	// OpensAt is when a secretary can start the roll call, unless the sitting opens earlier. It is zero from then on.
@@ -74,6 +76,14 @@ func QuorumOf(c agenda.MeetingContext) Quorum {
 	if rule.Confirmed {
 		out.RuleCitation = rule.Source
 	}
+	return out
+}
+
+// QuorumAfter is like QuorumOf, once a command has run.
+func QuorumAfter(c agenda.MeetingContext, command meeting.Command) Quorum {
+	out := QuorumOf(c)
+	s := c.After(command).State
+	out.Quorum = s.QuorumOf(s.Attendance, poll.SittingQuorumRule(c.View.Roster.SortedRulesFor(s.Body)))
 	return out
 }
 
@@ -118,6 +128,7 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 	if c.State.People[c.Me].HasRole(meeting.Secretary) && !out.CanRecordAttendance && c.State.Phase == meeting.Published {
 		out.OpensAt = c.State.Starts.Add(-meeting.CheckInWindow)
 	}
+	out.CanStartNext = out.CanRecordAttendance && agenda.SittingJustEnded(c.State, c.Now)
 	sheet, due := c.State.RollCall(0), time.Time{}
 	out.SittingNumber = len(c.State.Sittings) + 1
 	if n := len(c.State.Sittings); n > 0 {

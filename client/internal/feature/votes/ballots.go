@@ -248,6 +248,7 @@ func (svc *Service) runNextBallotSteps(login *userVotingState, r ballotRecord) (
 	}
 	r.Stage, r.ErrorCode = ballotStageRefused, device.ErrorCode(err)
 	svc.saveBallot(login, r)
+	svc.noticeIfLate(r.Meeting, r.ErrorCode)
 	return false
 }
 

@@ -61,6 +61,7 @@ type BallotView struct {
 	SubjectTitle string
 	// SubjectOutdated is true if the document that the vote is about now has a newer version.
 	SubjectOutdated    bool
+	ItemHasDocuments   bool
 	Method             poll.Method
 	Mode               poll.Mode
 	Choices            []Choice

@@ -65,13 +65,25 @@ func (svc *Service) currentState() *userVotingState {
 }
 
 // onCommandRefused is called when the server rejects a command. If the command was a ballot, it records the rejection.
-// It returns false (not handled), so that the user still sees the standard error notice.
+// Unless the ballot was late, it returns false (not handled), so that the user sees the standard error notice.
 func (svc *Service) onCommandRefused(r replica.RefusedCommand) (handled bool) {
 	name, _ := protocol.ParseStream(r.Stream)
 	if cast, ok := r.Command.(meeting.CastVote); ok {
 		svc.onBallotRefused(name.Meeting, cast, r.Code)
+		return svc.noticeIfLate(name.Meeting, r.Code)
 	}
 	return false
+}
+
+// CodeBallotLate is the code of the notice that a ballot arrived after the end of its vote.
+const CodeBallotLate = "ballot_late"
+
+// noticeIfLate tells the user if a ballot was refused because its vote had ended. The ballot's page may be closed by then.
+func (svc *Service) noticeIfLate(meetingID, code string) (isLate bool) {
+	if isLate = code == string(meeting.BadState); isLate {
+		svc.device.PostNotice(device.UserNotice{ErrorCode: CodeBallotLate, Meeting: meetingID})
+	}
+	return isLate
 }
 
 // pendingBallotRecordNames lists the cache records of secret ballots that have not been cast yet.

@@ -94,6 +94,7 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 		VoteRef: c.VoteRef(item, v), Status: agenda.SyncStatusOf(c.View), MeetingTitle: c.State.Title, Item: c.BuildItemRow(item), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
 		Choices: c.buildChoices(p.Options), Grades: c.buildChoices(p.Grades), MaxSelectedOptions: p.MaxChoices, AllowsRemarks: p.AllowRemarks, Threshold: v.Plan.DescribeRequiredVotes(c.voterRollOf(item, v)), State: v.State,
 		VotedCount: c.Voted(item, v).Len(), VoterCount: len(v.Roll.Voters), ReminderCount: v.Reminded, CancelReason: v.Reason, BallotListCheck: rec.PublishedListCheck, IsWrittenOpinion: v.Plan.InAdvance, Deadline: v.Deadline}
+	out.ItemHasDocuments = len(out.Item.Documents) > 0
 	out.Item.UsedTime, out.Item.ExceedsPlannedTime, out.Item.Documents, out.Item.Votes = 0, false, nil, nil
 	out.HasDeadline, out.ClosesAt = c.closingTime(v)
 	if d, ok := c.State.Contents[item].Document(v.Plan.About.Document); ok {
@@ -196,6 +197,9 @@ func (c meetingContext) buildVoteResult(v meeting.Voting, r poll.Result, digest 
 	out := VoteResult{Grades: c.buildChoices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.VerdictHeadline(p), Sentence: v.VerdictSentence(r), RuleCitation: r.Rule.SourcePhrase(),
 		MemberCount: r.Members, PresentCount: r.Present, VoterCount: r.Voters, BallotCount: r.Cast, NotVotedCount: r.NotVoted, AbsentCount: r.Absent, BallotListDigest: digest, IsWrittenOpinion: v.Plan.InAdvance,
 		InvalidCount: r.InvalidBallots, CanRepeatAsNonSecret: r.Reason == poll.TiedSecret}
+	if v.Plan.Kind == meeting.Election && r.Verdict == poll.Passed {
+		out.Headline = poll.Phrase{Key: "vote.head.elected_person"}
+	}
 	if v.State == meeting.Annulled {
 		out.Verdict, out.Headline = poll.Undecided, poll.Phrase{Key: "vote.state.annulled"}
 	}

@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -113,6 +114,11 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 
 // earlyNotice says when the roll call opens, or is empty.
 func (v *rollCallPage) earlyNotice() []fyne.CanvasObject {
+	if m := v.attendanceView; m.CanStartNext {
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, i18n.T("attendance.of_ended", m.SittingNumber), i18n.T("attendance.start_next"), func() {
+			v.Shell.ShowErrorToast(v.Commands.Submit(v.meetingID, meeting.RecordPresence{As: attendance.Present, Sitting: m.SittingNumber + 1}))
+		})}
+	}
 	if at := v.attendanceView.OpensAt; !at.IsZero() {
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, i18n.T("attendance.early", display.FormatDateTime(at)), "", nil)}
 	}

@@ -19,6 +19,7 @@ import (
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -112,7 +113,7 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 		{"open with few", noQuorumView(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("chair.open_meeting"))
 			pressButton(t, c, i18n.T("attendance.open_anyway"))
-		}, "do open "},
+		}, []any{meeting.RecordPresence{As: attendance.Present}, "do open "}},
 		{"undo opening", viewAfterOpeningMeeting(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.undo")) }, forSitting(meeting.EndSitting{Undo: true})},
 		{"undo", viewAfterMovingToNextItem(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.undo")) }, "go back"},
 		{"take the chair", viewOfDeputyChair(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("alone.preside")) }, "pass chair to tuan"},
@@ -196,7 +197,11 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			runWithConsole(t, c.view, func(t *testing.T, r *fakeConsoleServices, _ *Screen, canvas fyne.Canvas) {
 				c.do(t, canvas)
-				if !slices.Equal(r.recordedCommands, devicetest.Calls(c.want)) {
+				want, isList := c.want.([]any)
+				if !isList {
+					want = []any{c.want}
+				}
+				if !slices.Equal(r.recordedCommands, devicetest.Calls(want...)) {
 					t.Errorf("asked for %q, want %+v", r.recordedCommands, c.want)
 				}
 			})

@@ -43,6 +43,8 @@ type Screen struct {
 	announcements  []requests.Announcement
 	undoOfferedIn  meeting.ItemID // so that the offer does not return after a vote
 	voteToAnnounce meeting.VoteID // see announceIfCounted
+	// refreshClosingDialog keeps the question before the end of a vote up to date. It may be nil.
+	refreshClosingDialog func()
 
 	floor       *floorscreen.Section
 	votes       *votescreen.ChairPanel
@@ -76,6 +78,12 @@ func (s *Screen) Refresh() bool {
 	s.announceIfCounted()
 	s.floor.Refresh()
 	s.votes.Refresh()
+	if s.refreshClosingDialog != nil {
+		s.refreshClosingDialog()
+	}
+	if before.CurrentItem != s.view.CurrentItem || before.Stage != s.view.Stage {
+		s.panel.scroll.Reset()
+	}
 	s.refreshHeader()
 	s.footer.refresh()
 	s.panel.refresh()

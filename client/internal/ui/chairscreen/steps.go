@@ -1,6 +1,8 @@
 package chairscreen
 
 import (
+	"cmp"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
@@ -10,6 +12,8 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
 )
 
 // stepButton is a button whose step changes as the meeting proceeds. After each change it ignores taps for a moment,
@@ -46,6 +50,8 @@ func (s *Screen) runStep(st chair.Step) {
 		s.links.OpenConclusion(s.meetingID, st.Item)
 	case st.Kind == chair.StepOpenSitting && !s.view.OpeningQuorum.IsMet():
 		s.shell.Confirm(noQuorumConfirmation(s.view.OpeningQuorum), do)
+		// This also starts the roll call soon after a sitting. If it is refused, the opening still records the chair.
+		_ = s.services.Commands.Submit(s.meetingID, meeting.RecordPresence{As: attendance.Present})
 	case st.Kind == chair.StepCloseVote && s.view.Status.ConnState.IsDisconnected():
 		s.shell.ShowCommandResult(device.ErrCloseVoteOffline) // at once, instead of after the confirmation
 	case asksAboutVote && st.Kind == chair.StepCloseVote:
@@ -63,8 +69,18 @@ func (s *Screen) runStep(st chair.Step) {
 
 // confirmClosingVote asks before closing a vote, and offers to announce its result as soon as that is counted.
 func (s *Screen) confirmClosingVote(q widget.Confirmation, st chair.Step) {
-	text := widget.Column(theme.Gap, widget.NewText(q.Title, widget.StyleHeading), widget.NewText(q.HelpText, widget.StyleBody))
-	dialog := widget.NewDialog(widget.NewScroll(text), 620)
+	help := widget.NewText(q.HelpText, widget.StyleBody)
+	dialog := widget.NewDialog(widget.NewScroll(widget.Column(theme.Gap, widget.NewText(q.Title, widget.StyleHeading), help)), 620)
+	s.refreshClosingDialog = func() {
+		now, _ := s.votes.StepConfirmation(st.Vote)
+		if text := cmp.Or(now.HelpText, i18n.T("vote.chair.all_voted")); !st.Is(s.view.NextStep) && !st.Is(s.view.Alternative) {
+			s.refreshClosingDialog = nil
+			dialog.Hide()
+		} else if text != help.Text() {
+			help.SetText(text)
+			dialog.Refresh()
+		}
+	}
 	button := func(label string, kind widget.ButtonKind, announces bool) fyne.CanvasObject {
 		b := widget.NewButton("", kind, func() {
 			dialog.Hide()

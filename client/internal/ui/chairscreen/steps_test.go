@@ -35,11 +35,15 @@ func TestOnlyCloseMeetingIsOfferedAfterLastItem(t *testing.T) {
 func TestClosingAVoteNamesWhoIsDisconnected(t *testing.T) {
 	v := viewOfMeetingInProgress()
 	v.NextStep = chair.Step{Kind: chair.StepCloseVote, LabelTranslationKey: "vote.chair.close", Vote: "v1", Enabled: true}
-	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, _ *Screen, c fyne.Canvas) {
+	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		r.votes = busySitting().votes
 		pressButton(t, c, i18n.T("vote.chair.close"))
 		if !containsText(c, i18n.T("vote.chair.close_disconnected", "An")) || len(r.recordedCommands) > 0 {
 			t.Error("the chair ends a vote without its figures")
+		}
+		r.votes.Votes[0].NotYetVoted = nil
+		if s.Refresh(); !containsText(c, i18n.T("vote.chair.all_voted")) {
+			t.Error("the question still waits for ballots that have arrived")
 		}
 	})
 }

@@ -28,8 +28,8 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	add(len(v.PresenterRequests) > 0, true, icons.Presentation, i18n.T("chair.wishes", len(v.PresenterRequests)), s.openPresenterRequests)
 	add(w.Guests > 0, true, icons.LogIn, i18n.T("waiting.guests", w.Guests), s.openGuests)
 	add(len(s.announcements) > 0, true, icons.Bell, i18n.T("waiting.notices", len(s.announcements)), s.openAnnouncement)
-	add(vote.Text != "", false, icons.Vote, vote.Text, func() { s.votes.OpenVotePage(s.voteStatus().Vote) })
-	if vote.Text != "" && (v.NextStep.Kind == chair.StepOpenVote || v.NextStep.Kind == chair.StepAnnounceResult) {
+	add(vote.Text != "", vote.IsBlocked, icons.Vote, vote.Text, func() { s.votes.OpenVotePage(s.voteStatus().Vote) })
+	if vote.Text != "" && (vote.IsBlocked || v.NextStep.Kind == chair.StepOpenVote || v.NextStep.Kind == chair.StepAnnounceResult) {
 		const maxRunes = 200 // about seven lines
 		row := &rows[len(rows)-1]
 		row.Title, row.ShowChevron = display.Truncate(row.Title, maxRunes), false // the chair reads it aloud, so it is not clamped

@@ -1,6 +1,8 @@
 package display
 
 import (
+	"strings"
+
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/kit/i18n"
 )
@@ -9,6 +11,8 @@ import (
 func OfficialName(r officialdocs.Row) string {
 	kind := i18n.T("reports.kind." + string(r.Ref.Type))
 	switch {
+	case strings.HasPrefix(strings.ToLower(r.Subject), strings.ToLower(kind)):
+		return r.Subject
 	case r.Subject != "":
 		return kind + ": " + r.Subject
 	case r.ItemTitle != "":

@@ -50,7 +50,8 @@ func (a *Area) loadNextMeeting(row agenda.MeetingRow, priority []agenda.ReadingL
 		if !i.CanReadDocuments || i.State == meeting.Withdrawn || i.State == meeting.Postponed {
 			continue
 		}
-		if documents = append(documents, i.Documents...); i.Kind == meeting.ItemVote {
+		documents = append(documents, i.Documents...)
+		if out.VoteCount += len(i.Votes); i.Kind == meeting.ItemVote && len(i.Votes) == 0 {
 			out.VoteCount++
 		}
 	}

@@ -164,7 +164,7 @@ func scanWarning(v officialdocs.View) string {
 
 // namesOf returns how many addressees match, and the first few of their names.
 func namesOf(all []protocol.Addressee, matches func(protocol.Addressee) bool) (count int, names string) {
-	const maxNames = 5
+	const maxNames = 30
 	for _, a := range all {
 		if !matches(a) {
 			continue

@@ -83,7 +83,7 @@ func (t *tab) buildSwitcher() fyne.CanvasObject {
 // updatePage shows the draft as long as its text can change, and then the file. model is that of the document.
 func (t *tab) updatePage(model any) {
 	doc, m := t.doc, t.doc.view
-	isFinal := !m.Approved.At.IsZero() || m.Step == official.StepApprove && !m.Outdated
+	isFinal := !m.Approved.At.IsZero() || !m.Outdated && (m.Step == official.StepApprove || m.State == official.Submitted && !m.IsGenerated)
 	switch {
 	case t.side == sideText:
 	case t.side == sideRemarks:

@@ -111,3 +111,12 @@ func TestResultBannerLeavesWithItsItem(t *testing.T) {
 		}
 	}
 }
+
+func TestResultSaysThatALateBallotWasNotCounted(t *testing.T) {
+	d := &fakeBallotActions{views: []votes.BallotView{announcedBallot(largeResultRow(3).Result, votes.BallotListUnchecked)}}
+	d.views[0].BallotState = votes.BallotLate
+	b, w := showBallot(t, d, lightTheme, tabletSize)
+	if b.Open(d.views[0].VoteRef); !showsText(w, i18n.T("vote.late")) {
+		t.Error("the voter believes that her ballot is in the result")
+	}
+}

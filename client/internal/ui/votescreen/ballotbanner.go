@@ -56,7 +56,7 @@ func (b *Ballot) bannerContent() (text, action string, icon icons.Name, color fy
 	v := b.view
 	icon, color = icons.Vote, theme.AccentColor
 	switch {
-	case v.State == meeting.Announced:
+	case v.State == meeting.Announced && v.BallotState != votes.BallotLate:
 		text, action = translatePhrase(v.Result.Sentence), i18n.T("vote.result")
 	case v.State.IsVoid():
 		text, action = i18n.T("vote.state."+string(v.State))+": "+v.Question, i18n.T("common.open")

@@ -127,7 +127,10 @@ func buildVotingModeChip(m poll.Mode) fyne.CanvasObject {
 func (b *Ballot) buildVoteDetails() []fyne.CanvasObject {
 	v := b.view
 	out := append(buildOpinionDeadlineText(v.IsWrittenOpinion, v.Deadline), widget.NewText(translatePhrase(v.Threshold), widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
-	if v.SubjectPage.Item == "" {
+	switch {
+	case v.SubjectPage.Item == "" && v.ItemHasDocuments:
+		return append(out, widget.NewWrappingRow(8, widget.NewButton(i18n.T("vote.hide_ballot"), widget.ButtonTinted, b.minimize).WithIcon(icons.FileText)))
+	case v.SubjectPage.Item == "":
 		return out
 	}
 	label := i18n.T("vote.see_document")
@@ -450,6 +453,9 @@ func statusIcon(icon icons.Name, color fyne.ThemeColorName) fyne.CanvasObject {
 func (b *Ballot) resultPage() *overlayPage {
 	v := b.view
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("vote.result"), widget.StyleStrong.Colored(theme.AccentColor)), b.withOrigin(widget.NewText(v.Question, widget.StyleCardTitle), fyne.TextAlignLeading)}
+	if v.BallotState == votes.BallotLate || v.BallotState == votes.BallotRefused {
+		objects = append(objects, widget.NewBanner(widget.BannerError, ballotOutcome(v.BallotState), "", nil))
+	}
 	objects = append(objects, resultview.Build(*v.Result, false, false)...)
 	objects = append(objects, buildBallotListByVoter(b.voterList, *v.Result, nil)...)
 	objects = append(objects, b.buildDownloadOwnOpinionButton()...)

@@ -21,11 +21,17 @@ func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
 	if n := len(vote.NotYetVoted); n > 0 {
 		help = i18n.T("vote.chair.close_help", n)
 	}
-	var disconnected []string
+	var disconnected, others []string
 	for _, v := range vote.NotYetVoted {
 		if v.ConnectionKnown && !v.Connected && !vote.IsWrittenOpinion {
 			disconnected = append(disconnected, disconnectedName(v))
+		} else {
+			others = append(others, v.Name)
 		}
+	}
+	const maxNamed = 8
+	if len(others) > 0 && len(others) <= maxNamed { // the server notices a lost connection only after some time
+		help += " " + i18n.T("vote.chair.close_awaited", strings.Join(others, ", "))
 	}
 	if len(disconnected) > 0 {
 		help += " " + i18n.T("vote.chair.close_disconnected", strings.Join(disconnected, ", "))

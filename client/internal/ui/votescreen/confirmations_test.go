@@ -26,7 +26,7 @@ func TestChairConfirmationsShowNumbers(t *testing.T) {
 		help string
 	}{
 		"hopeless":       {posed, i18n.T("vote.chair.hopeless", translatePhrase(lacks))},
-		"some are late":  {open, i18n.T("vote.chair.close_help", 3) + " " + i18n.T("vote.chair.close_disconnected", "An")},
+		"some are late":  {open, i18n.T("vote.chair.close_help", 3) + " " + i18n.T("vote.chair.close_awaited", "Bình, Cúc") + " " + i18n.T("vote.chair.close_disconnected", "An")},
 		"one is loading": {loading, i18n.T("vote.chair.close_help", 1) + " " + i18n.T("vote.chair.close_disconnected", "An (đang tải chương trình)")},
 		"to be told":     {talliedVoteRow(), ""},
 		"nothing to ask": {sure, ""},
@@ -40,5 +40,13 @@ func TestChairConfirmationsShowNumbers(t *testing.T) {
 		if ok && (q.YesLabel == "" || !strings.HasSuffix(q.Title, "?")) {
 			t.Errorf("%s: no question: %+v", name, q)
 		}
+	}
+}
+
+func TestStatusSaysWhyAVoteCannotBeOpened(t *testing.T) {
+	row := voteRow(func(r *votes.VoteRow) { r.State, r.Obstacle = meeting.Prepared, meeting.NeedsAmendedText })
+	c, _ := showChairPanel(t, &fakeVotePanelActions{view: votesView(row)}, lightTheme, tabletSize, nil)
+	if s := c.Status(row.Vote); !s.IsBlocked || s.Text != i18n.Refusal(string(meeting.NeedsAmendedText)) {
+		t.Errorf("%+v", s)
 	}
 }

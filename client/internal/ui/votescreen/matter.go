@@ -27,6 +27,10 @@ func (v *voteForm) kindSection() fyne.CanvasObject {
 	}
 	choice := labelledChoice(i18n.T("vote.desk.kind"), labels, slices.Index(all, chosen), func(i int) {
 		v.form.Kind = all[i]
+		if slices.Contains([]meeting.VoteKind{meeting.Election, meeting.Confidence, meeting.Removal}, all[i]) { // votes on people are usually secret
+			settings := v.form.Settings.ForMode(poll.Secret, v.form.Mode)
+			v.form.Mode, v.form.Settings = poll.Secret, &settings
+		}
 		v.rebuild()
 	})
 	if chosen == "" {

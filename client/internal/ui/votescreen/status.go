@@ -14,6 +14,8 @@ type Status struct {
 	Vote agenda.VoteRef // zero if the running item has no vote
 	// Text is the count while the vote is open, then the result, and otherwise the question.
 	Text string
+	// IsBlocked means that the vote cannot be opened. Text then says why.
+	IsBlocked bool
 	// ClosesAt is zero unless the vote is open and has a time limit. It is on the device's clock.
 	ClosesAt time.Time
 	// Turnout is the share of the voters who have voted. It is 0 unless a vote of the sitting is open.
@@ -40,6 +42,8 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 		if vote.LoadingCount > 0 {
 			s.Text = i18n.JoinWithDots(s.Text, i18n.N("vote.chair.loading_count", vote.LoadingCount))
 		}
+	case vote.Obstacle != "":
+		s.Text, s.IsBlocked = i18n.Refusal(string(vote.Obstacle)), true
 	case vote.Result != nil:
 		s.Text = translatePhrase(vote.Result.Sentence)
 	}

@@ -84,16 +84,7 @@ func (v Vote) translatePhrase(p poll.Phrase) string { return p.Render(v.Translat
 
 // resultSentence describes r, a current or earlier result of the vote, as a sentence without a full stop.
 func (v Vote) resultSentence(r poll.Result) string {
-	sentence := v.Voting.VerdictSentence(r)
-	switch {
-	case v.Voting.Plan.Kind != meeting.Election: // a proposal is chosen, and a candidate is elected
-	case sentence.Key == "vote.result.elected":
-		sentence.Key = "vote.matter.elected"
-	case sentence.Key == "vote.result.elected_some":
-		winners, _ := sentence.Args[0].(poll.Phrase)
-		sentence = poll.Phrase{Key: "vote.matter.elected_some", Args: []any{winners, r.Rule.Seats - len(winners.Args)}}
-	}
-	return v.translatePhrase(sentence)
+	return v.translatePhrase(v.Voting.VerdictSentence(r))
 }
 
 // votersLabel returns the label of Result.Voters, starting in lower case.

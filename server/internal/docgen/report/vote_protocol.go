@@ -199,7 +199,7 @@ func (v Vote) verificationBlocks() []decree30.Block {
 		parts = append(parts, v.Digest[i:min(i+8, len(v.Digest))])
 	}
 	return []decree30.Block{decree30.Heading{Text: "III. ĐỐI CHIẾU", Level: 1},
-		decree30.Paragraph(fmt.Sprintf("Số người đã nhận phiếu: %d. Phiếu không ghi tên; hệ thống không lưu lựa chọn gắn với tên đại biểu.", v.Voting.Voted.Len())),
+		decree30.Paragraph(fmt.Sprintf("Số phiếu phát ra: %d (phiếu điện tử được phát khi đại biểu bỏ phiếu). Phiếu không ghi tên; hệ thống không lưu lựa chọn gắn với tên đại biểu.", v.Voting.Voted.Len())),
 		decree30.Paragraph("Mã đối chiếu kết quả (SHA-256 của danh sách phiếu):"),
 		decree30.Text{Center: true, Runs: []decree30.Run{{Text: strings.Join(parts, " ")}}}}
 }

@@ -68,6 +68,8 @@ func (ed *Editor) fixPublishProblem(c admin.PublishProblem) {
 		ed.show(ed.agendaTab)
 	case c.MessageKey == "desk.lacking_rules":
 		ed.options.OnOpenRules()
+	case c.MessageKey == "desk.lacking_body_rules":
+		ed.options.OnOpenBody(ed.Meeting.View.Form.Body)
 	case c.MessageKey == "desk.lacking_issuing":
 		ed.options.OnOpenIssuing(ed.Meeting.View.Form.Body)
 	case c.MessageKey == "desk.lacking_time":

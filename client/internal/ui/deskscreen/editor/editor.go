@@ -33,8 +33,8 @@ type Options struct {
 	ShowTab func(pane.Tab)
 	// OnOpenRules shows the room's voting rules.
 	OnOpenRules func()
-	// OnOpenIssuing shows the issuing data of a body's meetings.
-	OnOpenIssuing func(org.BodyID)
+	// OnOpenBody shows the form of a body, and OnOpenIssuing the issuing data of its meetings.
+	OnOpenBody, OnOpenIssuing func(org.BodyID)
 	// OnImportPeople opens the page that adds pasted people to the room's roster. It may be nil.
 	OnImportPeople func()
 	// OnOpenDocument opens a document in the reader. It may be nil.

@@ -203,7 +203,10 @@ func guessNextTitleAndStart(title string, starts, now time.Time) (string, time.T
 			if m[4] != "" {
 				m[4] = strconv.Itoa(next.Year())
 			}
-			return m[1] + strconv.Itoa(int(next.Month())) + m[3] + m[4]
+			if m[2] = strconv.Itoa(int(next.Month())); next.Month() <= time.February { // Decree 30/2020, appendix I
+				m[2] = "0" + m[2]
+			}
+			return m[1] + m[2] + m[3] + m[4]
 		})
 	}
 	if weekly {

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 )
 
@@ -47,6 +48,9 @@ func (x *meetingFields) addOrganizerFields(v admin.OrgView, m admin.MeetingForm,
 	x.hostUnit.OnChanged, x.body.OnChanged = x.form.ScheduleAutosave, func() {
 		if unit := structure.Bodies[x.body.Selected()].Unit; unit != "" {
 			x.hostUnit.Select(unit)
+		}
+		if structure.Bodies[x.body.Selected()].IsCouncil && x.formOfAddress.SelectedIndex() == 0 { // this also allows formal questions
+			x.formOfAddress.Set(slices.Index(formsOfAddress, meeting.Deputy), true)
 		}
 		x.form.ScheduleAutosave()
 	}

@@ -77,7 +77,7 @@ func (x *rosterPage) list() section.Listing {
 	l := section.Listing{Empty: widget.EmptyState(icons.Users, i18n.T("desk.roster_empty"), "", nil), Columns: []table.Column{
 		section.Whole("desk.person_name", 190, 1), section.Column("desk.person_position", 130, 5), section.Filter("desk.person_unit", 120, 6),
 		{Title: i18n.T("roster.mail"), Width: 160, WideOnly: true}, {Title: i18n.T("roster.phone"), Width: 125, WideOnly: true},
-		{Title: i18n.T("roster.order"), Width: 80, WideOnly: true}, section.Filter("roster.rights", 110, 0)}}
+		{Title: i18n.T("roster.order"), Width: 80, WideOnly: true}, section.Filter("roster.rights", 110, 5)}}
 	for _, p := range v.People {
 		row := table.Row{ID: string(p.ID), Cells: x.cells(p, v.CanEdit)}
 		if v.Locked[p.ID] {

@@ -132,6 +132,9 @@ func (up *Pages) editMembership(v admin.OrgView, id org.BodyID, m org.Membership
 	f.Open(v.Room.Org.Bodies[id].Name, i18n.T("common.save"), widget.NewText(name, widget.StyleHeading), role.Field, dates, up.deleteButton(f, name, func() org.Change { return replace() }))
 }
 
+// OpenBody opens the form of a body, which also chooses its voting rules.
+func (up *Pages) OpenBody(id org.BodyID) { up.editBody(up.service.Org().Room.Org.Bodies[id]) }
+
 // editBody opens the form for a body, which is new if it has no ID.
 func (up *Pages) editBody(b org.Body) {
 	room, id := up.service.Org().Room, cmp.Or(b.ID, org.BodyID(uuid.NewString()))

@@ -49,6 +49,12 @@ func (s *Scroll) reserveAtEnd(height float32) {
 	}
 }
 
+// Reset scrolls to the top, and gives up the space that earlier notices needed.
+func (s *Scroll) Reset() {
+	s.reserved = 0
+	s.SetContentAndScrollToTop(s.column)
+}
+
 // ScrollIntoView scrolls the minimum distance that makes o visible, with a small margin.
 func (s *Scroll) ScrollIntoView(o fyne.CanvasObject) {
 	inertia.Stop(s)
