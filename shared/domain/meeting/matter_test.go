@@ -158,6 +158,28 @@ func TestDraftIsAdoptedInTheVersionVotedOn(t *testing.T) { // [Q21]
 	}
 }
 
+func TestRoomSeesTheVersionThatItVotesOn(t *testing.T) {
+	for _, begin := range []meeting.Command{meeting.PoseVote{Item: "alpha", Vote: "adopt"}, meeting.OpenVote{Item: "alpha", Vote: "adopt"}} {
+		s := matterScript{newOpenMeeting(t), t}
+		s.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: chair})
+		s.mustDo(t, chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "annex", Version: 1, Page: 1}})
+		s.accept(prepareOnAlpha("adopt", draftPlan(meeting.Adoption)), replaceAnnex("c"), begin)
+		if shown := s.state.Contents["alpha"].Shown; shown != (meeting.PageRef{Document: "annex", Version: 2, Page: 1}) {
+			t.Errorf("after %s, the room sees %+v", begin.Kind(), shown)
+		}
+	}
+}
+
+func TestApprovalNeedsNoResolution(t *testing.T) { // [Q18]
+	for kind, want := range map[meeting.VoteKind]bool{meeting.Approval: false, meeting.Adoption: true} {
+		s := matterScript{newOpenMeeting(t), t}
+		s.accept(prepareOnAlpha("v", draftPlan(kind)))
+		if m := s.hold("v", 3, 0, 0); !m.IsSettled() || m.NeedsResolution() != want {
+			t.Errorf("%s: %+v", kind, m)
+		}
+	}
+}
+
 func TestInvalidPaperBallotsHaveNoMarks(t *testing.T) { // [Q12]
 	s := matterScript{newOpenMeeting(t), t}
 	p := electionPlan(1, "AB")

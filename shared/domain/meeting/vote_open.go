@@ -118,8 +118,19 @@ func (d *decision) showVoteQuestion(c PoseVote) error {
 		return err
 	}
 	d.updateVoteRule(c.Item, v)
+	d.presentVotedVersion(c.Item, v)
 	d.emit(c.Item, VotePosed{c.Vote})
 	return nil
+}
+
+// presentVotedVersion replaces a presented older version of the vote's document, so that nobody votes on a text that the
+// room does not see.
+func (d *decision) presentVotedVersion(item ItemID, v Voting) {
+	shown := d.state.Contents[item].Shown
+	doc, ok := d.state.Contents[item].Document(v.Plan.About.Document)
+	if latest := doc.LatestVersion(); ok && !v.Plan.InAdvance && shown.Document == doc.ID && shown.Version != latest.Number {
+		d.emit(item, PageShown{PageRef{doc.ID, latest.Number, min(shown.Page, latest.Pages)}})
+	}
 }
 
 func (d *decision) openVote(c OpenVote) error {
@@ -137,6 +148,7 @@ func (d *decision) openVote(c OpenVote) error {
 		return newRefusal(Invalid, "key")
 	}
 	v = d.updateVoteRule(c.Item, v)
+	d.presentVotedVersion(c.Item, v)
 	e := VoteOpened{Vote: c.Vote, Roll: d.state.CurrentVoterRoll(c.Item, v.Plan), About: d.resolveDocumentVersion(c.Item, v.Plan.About), Deadline: v.Plan.Until}
 	if len(e.Roll.Voters) == 0 {
 		return newRefusal(NotFound, "voters")

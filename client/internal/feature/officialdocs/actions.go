@@ -59,6 +59,9 @@ func (v View) actions(acceptsSubmission bool) (main, other []Action) {
 	if v.Step == official.StepSign && v.usesPaper {
 		wanted = append([]Action{ActionNumber}, wanted...)
 	}
+	if v.Step == official.StepWait && v.Viewer.IsSecretary && v.Number != "" { // the signer may sign the numbered paper instead
+		wanted = []Action{ActionAttachScan, ActionDownload}
+	}
 	if v.Outdated {
 		wanted = []Action{ActionSubmit, ActionReturn}
 	}

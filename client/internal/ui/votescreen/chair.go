@@ -290,7 +290,7 @@ func (c *ChairPanel) buildSectionForVoteState(vote votes.VoteRow) []fyne.CanvasO
 		return c.buildTurnout(vote)
 	case meeting.PollClosed:
 		out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.chair.counting"), widget.StyleCardTitle)}
-		if n := vote.VotedCount - vote.BallotsReceived; vote.Mode == poll.Secret && n > 0 {
+		if n := vote.VotedCount - vote.BallotsReceived; vote.Mode == poll.Secret && vote.UserManagesVote && n > 0 {
 			out = append(out, widget.NewText(i18n.T("vote.chair.on_their_way", n), widget.StyleBody))
 		}
 		return out
@@ -315,7 +315,7 @@ func (c *ChairPanel) buildSectionForVoteState(vote votes.VoteRow) []fyne.CanvasO
 func (c *ChairPanel) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
 	bar := chart.NewResultBar(44, chart.ResultBarSegment{Count: vote.VotedCount, Appearance: ballotbutton.AppearancePlain}, chart.ResultBarSegment{Count: max(vote.VoterCount-vote.VotedCount, 0), IsNonVoters: true})
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount), widget.StyleTitle), bar}
-	if vote.Mode == poll.Secret {
+	if vote.Mode == poll.Secret && vote.UserManagesVote { // others are not told
 		out = append(out, widget.NewText(i18n.T("vote.chair.in_box", vote.BallotsReceived), widget.StyleSecondary))
 	}
 	if len(vote.DisconnectedVoterNames) > 0 {

@@ -153,19 +153,27 @@ func parseCount(field *input.TextField) (n int, ok bool) {
 	return n, err == nil && n >= 0 && !strings.HasPrefix(text, "+")
 }
 
+func (f *manualTallyForm) enteredSum() (sum int) {
+	for _, field := range f.countFields {
+		if n, ok := parseCount(field); ok && n <= poll.MaxMembers {
+			sum += n
+		}
+	}
+	return sum
+}
+
 // onChanged updates the sum, and asks for the Chairman's vote if it breaks a tie.
 func (f *manualTallyForm) onChanged() {
 	if f.ballotsCastField != nil {
 		f.updateGradeSums()
 	}
-	sum, sides := 0, map[poll.Side]int{}
+	sides := map[poll.Side]int{}
 	for i, field := range f.countFields {
 		if n, ok := parseCount(field); ok && n <= poll.MaxMembers {
-			sum += n
 			sides[f.view.Choices[i].Side] += n
 		}
 	}
-	f.sumText.SetText(i18n.T("vote.figures.sum", sum, f.view.PresentCount))
+	f.sumText.SetText(i18n.T("vote.figures.sum", f.enteredSum(), f.view.PresentCount))
 	asks := f.view.NeedsChairmanVote && sides[poll.For] == sides[poll.Against] && sides[poll.For] > 0
 	f.needsChairmanVote = asks
 	f.chairmanVoteComponent.RebuildIfChanged([]any{asks, f.optionChosenByChairman}, func() fyne.CanvasObject {
@@ -223,9 +231,10 @@ func (f *manualTallyForm) readTally() (out poll.ManualTally, invalidField *input
 	if f.view.Method == poll.Grade {
 		return f.readGrades(out)
 	}
+	isComplete := f.ballotsCastField == nil && f.enteredSum() == there // an empty field can then only mean 0
 	for _, field := range f.countFields {
 		n, ok := parseCount(field)
-		if !ok || n > there {
+		if !ok && (!isComplete || field.Text() != "") || n > there {
 			return refuse(field, "vote.figures.range", there)
 		}
 		out.Counts = append(out.Counts, n)

@@ -86,6 +86,7 @@ func TestManualTallyValidation(t *testing.T) {
 	}{
 		{"fit", showOfHandsTally(), []string{"12", "3", " 2 "}, "figures v1 [12 3 2] of 17, chairman -1"},
 		{"fewer than are there", showOfHandsTally(), []string{"9", "0", "0"}, "figures v1 [9 0 0] of 9, chairman -1"},
+		{"unanimous", showOfHandsTally(), []string{"17", "", ""}, "figures v1 [17 0 0] of 17, chairman -1"},
 		{"one is empty", showOfHandsTally(), []string{"12", "", "2"}, i18n.T("vote.figures.range", 17)},
 		{"no number", showOfHandsTally(), []string{"mười hai", "3", "2"}, i18n.T("vote.figures.range", 17)},
 		{"below nothing", showOfHandsTally(), []string{"-1", "3", "2"}, i18n.T("vote.figures.range", 17)},

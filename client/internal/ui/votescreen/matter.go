@@ -18,6 +18,11 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
+// templatesForPeople replace the form's first template when the vote turns out to be about people.
+var templatesForPeople = map[meeting.VoteKind]votes.Template{
+	meeting.Election: meeting.TemplateElection, meeting.Confidence: meeting.TemplateVoteOfConfidence, meeting.Removal: meeting.TemplatePersonnel,
+}
+
 // kindSection selects what the vote decides.
 func (v *voteForm) kindSection() fyne.CanvasObject {
 	all, chosen := v.form.Template.Kinds(), v.form.EffectiveKind()
@@ -26,11 +31,10 @@ func (v *voteForm) kindSection() fyne.CanvasObject {
 		labels[i] = i18n.T("vote.kind." + string(k))
 	}
 	choice := labelledChoice(i18n.T("vote.desk.kind"), labels, slices.Index(all, chosen), func(i int) {
-		v.form.Kind = all[i]
-		if slices.Contains([]meeting.VoteKind{meeting.Election, meeting.Confidence, meeting.Removal}, all[i]) { // votes on people are usually secret
-			settings := v.form.Settings.ForMode(poll.Secret, v.form.Mode)
-			v.form.Mode, v.form.Settings = poll.Secret, &settings
+		if usual, ok := templatesForPeople[all[i]]; ok && v.form.Template == meeting.TemplateResolution {
+			v.setTemplate(usual)
 		}
+		v.form.Kind = all[i]
 		v.rebuild()
 	})
 	if chosen == "" {

@@ -157,7 +157,10 @@ func (p *Document) textFieldsOutsideBody() (before, after []textFieldRef) {
 	if p.Head.PlaceAndDate != "" {
 		before = append(before, textFieldRef{id: "place_and_date", kind: KindPlaceAndDate, line: &p.Head.PlaceAndDate})
 	}
-	before = append(before, textFieldRef{id: "kind", kind: KindTitle, line: &p.Kind}, textFieldRef{id: "about", kind: KindTitle, lines: &p.Subject})
+	if p.Kind != "" { // an official letter has none
+		before = append(before, textFieldRef{id: "kind", kind: KindTitle, line: &p.Kind})
+	}
+	before = append(before, textFieldRef{id: "about", kind: KindTitle, lines: &p.Subject})
 	if len(p.Left.Lines) > 0 {
 		after = append(after, textFieldRef{id: "left", kind: KindSignature, lines: &p.Left.Lines}, textFieldRef{id: "left name", kind: KindSignature, line: &p.Left.Name})
 	}

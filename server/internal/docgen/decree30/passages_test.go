@@ -28,7 +28,7 @@ func passageText(p Document, id string) string {
 // The IDs of the editable passages inside a Part do not change when the content before that Part changes.
 func TestPassageIDsAreStable(t *testing.T) {
 	vote := BlockGroup{ID: "vote v", Blocks: []Block{Paragraph("Biểu quyết"), Paragraph("Kết quả")}}
-	p := Document{Body: []Block{LabeledParagraph("Địa điểm", "Phòng số 1."), BlockGroup{ID: "item a", Blocks: []Block{Heading{"Nội dung 1", 2}, vote}}, BlankLines(2)}}
+	p := Document{Kind: "BIÊN BẢN", Body: []Block{LabeledParagraph("Địa điểm", "Phòng số 1."), BlockGroup{ID: "item a", Blocks: []Block{Heading{"Nội dung 1", 2}, vote}}, BlankLines(2)}}
 	want := []string{"issuer", "kind", "about", "dia diem.0", "item a/subheading.0", "item a/vote v/text.0", "item a/vote v/text.1", "blank.0", "right", "right name"}
 	if got := passageIDs(p); !slices.Equal(got, want) {
 		t.Errorf("%q, want %q", got, want)
@@ -38,6 +38,9 @@ func TestPassageIDsAreStable(t *testing.T) {
 		if !slices.Contains(passageIDs(p), id) {
 			t.Errorf("%s has another name behind another vote", id)
 		}
+	}
+	if p.Kind = ""; slices.Contains(passageIDs(p), "kind") {
+		t.Error("a letter, which names no kind, has a blank for one")
 	}
 }
 

@@ -260,7 +260,7 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	out = append(out, decree30.Paragraphs(s.tellersText(v.Setting))...)
 	out = append(out, decree30.Paragraph("Kết quả: "+strings.Join(s.voteCounts(v), "; ")+"."))
 	if len(v.Plan.Poll.Grades) > 0 {
-		out = append(out, gradesTable(w))
+		out = append(out, gradesTable(w, true))
 	}
 	out = append(out, decree30.Text{Runs: []decree30.Run{{Text: w.resultSentence(v.Result) + ".", Bold: true}}})
 	for _, text := range slices.Concat(w.correctionTexts(), s.rollRemarks(v.Roll, v.Result, v.Setting.People), s.voteRemarks(v)) {
@@ -334,14 +334,16 @@ func (s MeetingData) voteCounts(v record.Vote) []string {
 	return counts
 }
 
-// gradesTable returns the result table of a vote that grades several people or things.
-func gradesTable(v Vote) decree30.Table {
-	out := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Nội dung", Width: 60}}}
+const gradedColumnTitle = "Người được lấy phiếu tín nhiệm"
+
+// gradesTable returns the result table of a vote of confidence. With withNotes, it says what the law provides for a low result.
+func gradesTable(v Vote, withNotes bool) decree30.Table {
+	out := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: gradedColumnTitle, Width: 60}}}
 	for _, g := range v.Voting.Plan.Poll.Grades {
 		out.Columns = append(out.Columns, decree30.Column{Title: v.translatePhrase(g.LabelPhrase()), Width: 28, Center: true})
 	}
 	for i, l := range v.resultRows() {
-		if l.note != "" {
+		if l.note != "" && withNotes {
 			l.label += " (" + l.note + ")"
 		}
 		cells := []string{fmt.Sprint(i + 1), l.label}

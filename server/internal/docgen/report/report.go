@@ -103,6 +103,10 @@ func (v Vote) votingMethodText() string {
 		return "lấy ý kiến bằng văn bản, phiếu kín"
 	case v.Voting.Plan.InAdvance:
 		return "lấy ý kiến bằng văn bản"
+	case v.Voting.Cause == meeting.ClosedByManualTally && mode == poll.Secret:
+		return "bỏ phiếu kín bằng phiếu giấy"
+	case v.Voting.Cause == meeting.ClosedByManualTally:
+		return "công khai, kiểm đếm trực tiếp"
 	}
 	return lowerFirst(v.Translate("vote.mode." + string(mode)))
 }

@@ -118,6 +118,9 @@ func (t TaskList) summary(all []taskRow) string {
 	if judge > 0 {
 		out += fmt.Sprintf("; %d việc đã báo cáo hoàn thành, chờ xác nhận", judge)
 	}
+	if finished := len(all) - open; finished > 0 {
+		out += fmt.Sprintf(". Ngoài ra, %d việc đã kết thúc", finished)
+	}
 	return out + "."
 }
 

@@ -119,6 +119,8 @@ func (v Vote) resultBlocks() []decree30.Block {
 	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 13, Center: true}, {Title: "Nội dung", Width: 70}}}
 	if v.Voting.Plan.Kind == meeting.Election && v.Voting.Plan.Poll.Method != poll.Approve {
 		table.Columns[1].Title = "Người ứng cử"
+	} else if len(grades) > 0 {
+		table.Columns[1].Title = gradedColumnTitle
 	}
 	if len(grades) == 0 {
 		table.Columns = append(table.Columns, decree30.Column{Title: "Số phiếu", Width: 18, Center: true}, decree30.Column{Title: "Tỷ lệ", Width: 18, Center: true})
@@ -218,6 +220,11 @@ func (v Vote) namedBallotBlocks() []decree30.Block {
 			choice += ". Ý kiến: " + remark
 		}
 		table.Rows = append(table.Rows, []string{strconv.Itoa(i + 1), v.name(who), v.People[who].FullPosition(), choice})
+	}
+	if !v.Voting.Plan.InAdvance {
+		for _, who := range v.byPrecedence(v.Voting.PendingVoters()) {
+			table.Rows = append(table.Rows, []string{strconv.Itoa(len(table.Rows) + 1), v.name(who), v.People[who].FullPosition(), "Không có phiếu được tính"})
+		}
 	}
 	return []decree30.Block{decree30.Heading{Text: "III. KẾT QUẢ THEO TÊN", Level: 1}, table}
 }

@@ -32,7 +32,7 @@ func (ed *Editor) NextStep() pane.Step {
 	}
 	for _, r := range v.Submissions {
 		isShown := ed.shownTab == ed.agendaTab && ed.Meeting.SelectedItemID == r.Item
-		if len(r.AwaitingReview) > 0 && v.CanEdit && !isShown {
+		if len(r.AwaitingReview) > 0 && v.CanEdit && !isShown && ed.shownTab != ed.invitationTab { // an invitation need not wait for it
 			return pane.Step{Label: i18n.T("chair.read"), Missing: i18n.Join(": ", i18n.T("approving.waits"), r.AwaitingReview[0].FileName),
 				Run: func() { ed.showItem(r.Item) }}
 		}

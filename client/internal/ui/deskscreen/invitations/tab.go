@@ -88,10 +88,10 @@ const unitPrefix = "unit/"
 func (t *tab) fillRegister() {
 	v := t.meeting.View
 	columns := []table.Column{{Title: i18n.T("desk.column_recipient"), Width: 190, Stretch: 1, Wraps: true},
-		{Title: i18n.T("desk.column_receives"), Width: 170, Stretch: 1}, {Title: i18n.T("desk.column_channel"), Width: 150, Stretch: 3}}
+		{Title: i18n.T("desk.column_receives"), Width: 170, Stretch: 1}, {Title: i18n.T("desk.column_channel"), Width: 150, Stretch: 2}}
 	if v.Phase != meeting.Draft {
-		columns = append(columns, table.Column{Title: i18n.T("desk.column_delivery"), Width: 190, IsFilter: true},
-			table.Column{Title: i18n.T("desk.column_reply"), Width: 170, IsFilter: true})
+		columns = append(columns, table.Column{Title: i18n.T("desk.column_delivery"), Width: 190, Stretch: 3, IsFilter: true},
+			table.Column{Title: i18n.T("desk.column_reply"), Width: 170, Stretch: 3, IsFilter: true})
 	}
 	var rows []table.Row
 	add := func(id string, cells ...table.Cell) {
