@@ -123,6 +123,8 @@ type (
 		HostUnit org.UnitID `json:"host_unit,omitempty"`
 		// IsUnitDraft is meeting.State.IsUnitDraft. The creator chose the roles of such a meeting, so they grant nothing.
 		IsUnitDraft bool `json:"is_unit_draft,omitempty"`
+		// WasMoved means that the time or the place has changed since publication.
+		WasMoved bool `json:"was_moved,omitempty"`
 		// Discarded is the reason why the draft was deleted, or empty.
 		Discarded string `json:"discarded,omitempty"`
 		// Cancelled is the reason why the meeting was called off, or empty. Phase is then "closed".

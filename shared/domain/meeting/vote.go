@@ -159,8 +159,8 @@ func (v Voting) VerdictSentence(r poll.Result) poll.Phrase {
 	case v.Plan.InAdvance && r.Reason == poll.NoQuorum:
 		sentence = ConsultationVerdict(r)
 	case v.Plan.Kind != Election: // a proposal is chosen, and a candidate is elected
-	case sentence.Key == "vote.result.elected":
-		sentence.Key = "vote.matter.elected"
+	case electionWording[sentence.Key] != "":
+		sentence.Key = electionWording[sentence.Key]
 	case sentence.Key == "vote.result.elected_some":
 		winners, _ := sentence.Args[0].(poll.Phrase)
 		sentence = poll.Phrase{Key: "vote.matter.elected_some", Args: []any{winners, r.Rule.Seats - len(winners.Args)}}
@@ -169,6 +169,12 @@ func (v Voting) VerdictSentence(r poll.Result) poll.Phrase {
 		return poll.Phrase{Key: "vote.result.annulled", Args: []any{sentence}}
 	}
 	return sentence
+}
+
+// electionWording maps the sentences about proposals to those about candidates.
+var electionWording = map[string]string{
+	"vote.result.elected": "vote.matter.elected", "vote.result.elected_and_tied": "vote.matter.elected_and_tied",
+	"vote.result.elected_none": "vote.matter.elected_none", "vote.result.elected_short": "vote.matter.elected_short",
 }
 
 // LateVoters returns the people who hold a seat with a ballot that was vacant at the opening.

@@ -56,6 +56,7 @@ type MeetingRow struct {
 	ItemCount    int
 	Roles        []meeting.Role
 	IsUnitDraft  bool // see meeting.State
+	WasMoved     bool // its time or place has changed since publication
 	// PendingOpinions lists the written opinions that the user has yet to give. It is known only for subscribed
 	// meetings.
 	PendingOpinions []ItemVote

@@ -165,7 +165,7 @@ func (svc *Service) ConsoleView(meetingID string) ConsoleView {
 // question is shown, then a prepared amendment, and then any prepared vote.
 func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 	var posed, prepared Step
-	isAmendment := false
+	isUrgent := false
 	for _, v := range c.State.Contents[item].Votes {
 		st := Step{Item: item, Vote: v.ID, AwaitingServerAnswer: c.HasPendingVoteCommand(item, v.ID)}
 		switch {
@@ -185,9 +185,9 @@ func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 		case v.State == meeting.QuestionDisplayed && posed.Kind == "":
 			st.Kind, st.LabelTranslationKey, st.command = StepOpenVote, "vote.chair.open", meeting.OpenVote{Item: item, Vote: v.ID}
 			posed = st
-		case v.State == meeting.Prepared && !isAmendment && (prepared.Kind == "" || v.Plan.Kind == meeting.Amendment):
+		case v.State == meeting.Prepared && !isUrgent && (prepared.Kind == "" || comesFirst(v)):
 			st.Kind, st.LabelTranslationKey, st.command = StepShowVoteQuestion, "vote.chair.pose", meeting.PoseVote{Item: item, Vote: v.ID}
-			prepared, isAmendment = st, v.Plan.Kind == meeting.Amendment
+			prepared, isUrgent = st, comesFirst(v)
 		}
 	}
 	if posed.Kind != "" {
@@ -195,6 +195,9 @@ func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 	}
 	return prepared
 }
+
+// comesFirst reports whether a vote precedes the item's other votes: an amendment, or a further round.
+func comesFirst(v meeting.Voting) bool { return v.Plan.Kind == meeting.Amendment || v.RepeatOf != "" }
 
 // fillActingSecretary sets for whom the user acts, or which secretary acts for the user without their consent.
 func (c meetingContext) fillActingSecretary(out *ConsoleView) {

@@ -26,6 +26,7 @@ type Kind int
 // Kinds of rows.
 const (
 	AnswerInvitation Kind = iota
+	AnswerAgain           // the meeting was moved
 	NameAttendees         // for an invited unit
 	GiveOpinion           // on an item, before its meeting
 	AnswerPoll
@@ -144,6 +145,9 @@ func (s Sources) meetingRows() (out []Row) {
 	for _, m := range slices.Concat(s.Meetings.Running, s.Meetings.Upcoming) {
 		if m.Invitation.NeedsAnswer() && !agenda.IsSittingInProgress(m.Phase) {
 			row := Row{Kind: AnswerInvitation, Title: m.Title, Source: datefmt.TimeAndDate(m.Starts.Local()), Meeting: m.ID}
+			if m.WasMoved {
+				row.Kind = AnswerAgain
+			}
 			if !m.Starts.Before(s.Meetings.Today) { // an adjourned meeting may have no new date yet
 				row.Due = m.Starts
 			}

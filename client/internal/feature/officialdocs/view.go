@@ -42,6 +42,8 @@ type Row struct {
 	// IsDue is true, in the result of BuildRows, for a document that is on its way or that the meeting needs, until it is issued.
 	IsDue    bool
 	FileName string
+	// IsSigned means that an approved document lacks at most its number and seal.
+	IsSigned bool
 }
 
 // Milestone records who took a step, and when. It is zero until the step is taken.
@@ -157,6 +159,7 @@ func buildRow(c agenda.MeetingContext, ref meeting.OfficialRef, v official.Versi
 	if v.State != official.Draft { // a returned file no longer matches the text
 		row.Hash = v.LatestFile().Hash
 	}
+	row.IsSigned = v.State == official.Approved && !slices.ContainsFunc(v.MissingSignatures(ref.Type), func(r official.SignerRole) bool { return r != official.Seal })
 	_, _, isAdopted := c.State.AdoptedText(ref)
 	row.Subject = c.State.OfficialSubject(ref, v)
 	row.IsGenerated = !isAdopted && !ref.IsAdded() && c.State.OfficialDocument(ref).Settings.Source.Hash == ""

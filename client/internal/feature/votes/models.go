@@ -230,6 +230,7 @@ type VoteListView struct {
 type VoteOnProjector struct {
 	agenda.VoteRef
 	Question               string
+	EarlierRounds          int
 	Mode                   poll.Mode
 	State                  meeting.VoteState
 	Choices                []Choice

@@ -370,7 +370,7 @@ func (c meetingContext) buildVoteOnProjector(item meeting.ItemID, v meeting.Voti
 	v = v.WithCurrentRule(c.View.Roster, c.State.Body)
 	roll := c.voterRollOf(item, v)
 	out := &VoteOnProjector{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question, Mode: v.Plan.Poll.Mode, State: v.State, Choices: c.buildChoices(v.Plan.Poll.Options),
-		Threshold: v.Plan.DescribeRequiredVotes(roll), VotedCount: c.Voted(item, v).Len(), VoterCount: len(roll.Voters), AbsentCount: len(roll.Absent)}
+		Threshold: v.Plan.DescribeRequiredVotes(roll), VotedCount: c.Voted(item, v).Len(), VoterCount: len(roll.Voters), AbsentCount: len(roll.Absent), EarlierRounds: v.EarlierRounds}
 	out.HasDeadline, out.ClosesAt = c.closingTime(v)
 	if v.State == meeting.Announced {
 		r := c.buildVoteResult(v, v.Result, v.Digest)

@@ -191,14 +191,16 @@ func (c meetingContext) jobTitleOf(person meeting.PersonID) string {
 	return c.View.Roster.People[person].FullPosition()
 }
 
+var electionHeadlines = map[poll.Verdict]string{poll.Passed: "vote.head.elected_person", poll.Failed: "vote.head.seats_vacant"}
+
 // buildVoteResult converts a tally result to its view model.
 func (c meetingContext) buildVoteResult(v meeting.Voting, r poll.Result, digest string) VoteResult {
 	p := v.Plan.Poll
 	out := VoteResult{Grades: c.buildChoices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.VerdictHeadline(p), Sentence: v.VerdictSentence(r), RuleCitation: r.Rule.SourcePhrase(),
 		MemberCount: r.Members, PresentCount: r.Present, VoterCount: r.Voters, BallotCount: r.Cast, NotVotedCount: r.NotVoted, AbsentCount: r.Absent, BallotListDigest: digest, IsWrittenOpinion: v.Plan.InAdvance,
 		InvalidCount: r.InvalidBallots, CanRepeatAsNonSecret: r.Reason == poll.TiedSecret}
-	if v.Plan.Kind == meeting.Election && r.Verdict == poll.Passed {
-		out.Headline = poll.Phrase{Key: "vote.head.elected_person"}
+	if key, ok := electionHeadlines[r.Verdict]; ok && v.Plan.Kind == meeting.Election {
+		out.Headline = poll.Phrase{Key: key}
 	}
 	if v.State == meeting.Annulled {
 		out.Verdict, out.Headline = poll.Undecided, poll.Phrase{Key: "vote.state.annulled"}

@@ -138,7 +138,7 @@ func (p *panel) showTime(vote votescreen.Status, speaker speakers.Speaker, now t
 // refreshSummary updates the summary, whose height depends only on the window.
 func (p *panel) refreshSummary(caption, name string) {
 	s, line := p.screen, i18n.JoinWithDots(caption, name)
-	if s.view.Stage == chair.StageVote && p.speaker().ID == "" {
+	if stage := s.view.Stage; (stage == chair.StageVote || stage == chair.StageConclusion) && p.speaker().ID == "" {
 		line = cmp.Or(s.voteStatus().Text, line)
 	}
 	waiting := s.view.Waiting

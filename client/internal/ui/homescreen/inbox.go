@@ -25,6 +25,7 @@ var inboxKinds = [inbox.KindCount]struct {
 	open    func(*Area, inbox.Row)
 }{
 	inbox.AnswerInvitation:  {icons.Calendar, "inbox.answer_invitation", openInvitation},
+	inbox.AnswerAgain:       {icons.Calendar, "inbox.answer_again", openInvitation},
 	inbox.NameAttendees:     {icons.Users, "inbox.name_attendees", openUnits},
 	inbox.GiveOpinion:       {icons.MessageSquareText, "inbox.give_opinion", openOpinion},
 	inbox.AnswerPoll:        {icons.MessageSquareText, "inbox.give_opinion", openPoll},

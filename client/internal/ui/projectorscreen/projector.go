@@ -20,7 +20,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/votescreen"
+	"phonghop/client/internal/ui/votescreen/voteslide"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
@@ -242,7 +242,7 @@ func (p *Page) Draw() fyne.CanvasObject {
 		return p.agendaCard()
 	case v.Vote != nil && v.Mode != meeting.ProjectorPage:
 		top := widget.WithPadding(28, 10, widget.NewText(v.Title, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
-		return widget.NewTopMiddleBottomLayout(top, votescreen.ProjectorView(*v.Vote, p.slideIndex(), p.voteTime), p.footer())
+		return widget.NewTopMiddleBottomLayout(top, voteslide.New(*v.Vote, p.slideIndex(), p.voteTime), p.footer())
 	case v.Page == 0:
 		return p.messageCard(v.Title, numberedTitle(v.Item), v.Item.Unit)
 	case p.doc == nil:

@@ -73,6 +73,8 @@ func stepText(r officialdocs.Row) string {
 		return i18n.T("issuing.step_comment", deadlineText(r.CommentsUntil))
 	case r.State == official.Submitted:
 		return i18n.T("issuing.wait_approval")
+	case r.IsSigned:
+		return i18n.T("issuing.wait_issuing")
 	case r.State == official.Approved:
 		return i18n.T("issuing.wait_signing")
 	case r.State == official.Draft:

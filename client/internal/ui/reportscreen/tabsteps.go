@@ -47,7 +47,7 @@ func stageOf(r officialdocs.Row) workStage {
 	switch {
 	case r.State == official.Submitted:
 		return stageApprove
-	case r.State == official.Issued, r.Step == official.StepIssue:
+	case r.State == official.Issued, r.Step == official.StepIssue, r.Step == official.StepSeal:
 		return stageIssue
 	case r.Step == official.StepNumber:
 		return stageNumber
@@ -284,9 +284,8 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 	if items := t.unconcluded(); len(items) > 0 {
 		objects = append(objects, widget.NewBanner(widget.BannerInfo, t.unconcludedText(), i18n.T("conclusion.write"),
 			func() { t.OpenConclusion(t.meetingID, items[0].ID) }))
-	} else {
-		objects = append(objects, t.buildTasksBanner()...)
 	}
+	objects = append(objects, t.buildTasksBanner()...)
 	help := stepHelp(m)
 	if m.Step == official.StepNone && t.meeting.Phase == meeting.Draft {
 		help = i18n.T("issuing.help_after_publishing")

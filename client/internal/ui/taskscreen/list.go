@@ -26,7 +26,7 @@ const dueSoonWorkingDays = 5
 // Open shows the user's tasks. If their own tab would be empty, it shows the tasks that they assigned.
 func (a *Area) Open() {
 	v, b := newTasksPage(a), a.Tasks.Board()
-	concernsUser := func(r tasks.TaskRow) bool { return r.NeedsAction || r.HasUnseenChange }
+	concernsUser := func(r tasks.TaskRow) bool { return r.NeedsAction || r.HasUnseenChange && !a.Shell.ShowsTables() }
 	if len(b.AssignedToUser) == 0 && len(b.AssignedByUser) > 0 && !slices.ContainsFunc(b.AssignedByUser, concernsUser) {
 		v.assigned = &taskBoard{Area: a, scroll: v.scroll}
 	}

@@ -74,7 +74,7 @@ func (b *Ballot) header() []fyne.CanvasObject {
 	if v.IsWrittenOpinion {
 		kind = "vote.ahead.answer"
 	}
-	chips := []fyne.CanvasObject{widget.NewText(strings.ToUpper(i18n.T(kind)), widget.StyleStrong.Colored(theme.AccentColor)), buildVotingModeChip(v.Mode)}
+	chips := []fyne.CanvasObject{widget.NewText(strings.ToUpper(i18n.T(kind)), widget.StyleStrong.Colored(theme.AccentColor)), resultview.ModeChip(v.Mode)}
 	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
 		b.timeLeftChip = followTimeLeft(newTimeLeftChip(), v.ClosesAt)
 		chips = append(chips, b.timeLeftChip)
@@ -113,14 +113,6 @@ func (b *Ballot) isNarrowerThan(width float32) bool {
 func (b *Ballot) isWindowShort() bool {
 	h := b.overlay.Size().Height
 	return h > 0 && h < theme.Scaled(480)
-}
-
-func buildVotingModeChip(m poll.Mode) fyne.CanvasObject {
-	chip := widget.NewChip(i18n.T("vote.mode."+string(m)), widget.ChipNeutral)
-	if m == poll.Secret {
-		return chip.WithIcon(icons.Lock)
-	}
-	return chip.WithIcon(icons.Users)
 }
 
 // buildVoteDetails returns the deadline, the required majority and the link to the document.

@@ -226,7 +226,7 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow) fyne.CanvasObject {
 	for _, chip := range buildVoteStatusChips(vote) {
 		chips = append(chips, chip)
 	}
-	chips = append(chips, buildVotingModeChip(vote.Mode))
+	chips = append(chips, resultview.ModeChip(vote.Mode))
 	if !liveDeadline(vote).IsZero() {
 		chips = append(chips, c.timeLeftChip)
 	}
@@ -396,14 +396,14 @@ func (c *ChairPanel) openVote(vote votes.VoteRow) {
 	c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.OpenVote{Item: vote.Item, Vote: vote.Vote}))
 }
 
-// confirmOpenVote opens the vote. If the vote cannot reach a valid decision, it first asks the chair to confirm.
+// confirmOpenVote opens the vote. It first asks the chair if that is needed.
 func (c *ChairPanel) confirmOpenVote(vote votes.VoteRow) {
 	open := func() { c.openVote(vote) }
-	if vote.CannotPassReason.Empty() {
-		open()
+	if question, isNeeded := openVoteConfirmation(vote); isNeeded {
+		c.confirm(question, open)
 		return
 	}
-	c.confirm(openVoteConfirmation(vote), open)
+	open()
 }
 
 func (c *ChairPanel) confirmCloseVote(vote votes.VoteRow) {

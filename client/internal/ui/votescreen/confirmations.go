@@ -7,10 +7,26 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
-func openVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
-	return widget.Confirmation{Title: i18n.T("vote.chair.open_anyway"), HelpText: i18n.T("vote.chair.hopeless", translatePhrase(vote.CannotPassReason)), YesLabel: i18n.T("vote.chair.open"), NoLabel: i18n.T("common.cancel")}
+// openVoteConfirmation returns the question before a vote begins.
+// isNeeded is false unless the vote cannot be decided, or is secret and a voter who is present has no connected device.
+func openVoteConfirmation(vote votes.VoteRow) (q widget.Confirmation, isNeeded bool) {
+	q = widget.Confirmation{Title: i18n.T("vote.chair.open_anyway"), YesLabel: i18n.T("vote.chair.open"), NoLabel: i18n.T("common.cancel")}
+	if !vote.CannotPassReason.Empty() {
+		q.HelpText = i18n.T("vote.chair.hopeless", translatePhrase(vote.CannotPassReason))
+	}
+	var names []string
+	for _, v := range vote.Electors {
+		if vote.Mode == poll.Secret && v.ConnectionKnown && !v.Connected && !v.Absent {
+			names = append(names, disconnectedName(v))
+		}
+	}
+	if len(names) > 0 { // nobody can enter a secret ballot for another person
+		q.HelpText = i18n.Join(" ", q.HelpText, i18n.T("vote.chair.secret_needs_device", strings.Join(names, ", ")))
+	}
+	return q, q.HelpText != ""
 }
 
 func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
@@ -47,8 +63,8 @@ func (c *ChairPanel) StepConfirmation(id meeting.VoteID) (confirmation widget.Co
 		switch {
 		case r.Vote != id:
 			continue
-		case r.State == meeting.QuestionDisplayed && !r.CannotPassReason.Empty():
-			return openVoteConfirmation(r), true
+		case r.State == meeting.QuestionDisplayed:
+			return openVoteConfirmation(r)
 		case r.State == meeting.AcceptingBallots && len(r.NotYetVoted) > 0:
 			return closeVoteConfirmation(r), true
 		}

@@ -19,6 +19,8 @@ func TestChairConfirmationsShowNumbers(t *testing.T) {
 	sure := voteRow(func(r *votes.VoteRow) { r.State, r.CanOpen = meeting.QuestionDisplayed, true })
 	open := openVoteRow()
 	open.NotYetVoted = []votes.VoterRow{{Name: "An", ConnectionKnown: true}, {Name: "Bình", ConnectionKnown: true, Connected: true}, {Name: "Cúc"}}
+	secret := sure
+	secret.Mode, secret.Electors = poll.Secret, append([]votes.VoterRow{{Name: "Dung", ConnectionKnown: true, Absent: true}}, open.NotYetVoted...)
 	loading := openVoteRow()
 	loading.NotYetVoted = []votes.VoterRow{{Name: "An", ConnectionKnown: true, IsLoading: true}}
 	for name, p := range map[string]struct {
@@ -28,6 +30,7 @@ func TestChairConfirmationsShowNumbers(t *testing.T) {
 		"hopeless":       {posed, i18n.T("vote.chair.hopeless", translatePhrase(lacks))},
 		"some are late":  {open, i18n.T("vote.chair.close_help", 3) + " " + i18n.T("vote.chair.close_awaited", "Bình, Cúc") + " " + i18n.T("vote.chair.close_disconnected", "An")},
 		"one is loading": {loading, i18n.T("vote.chair.close_help", 1) + " " + i18n.T("vote.chair.close_disconnected", "An (đang tải chương trình)")},
+		"no device":      {secret, i18n.T("vote.chair.secret_needs_device", "An")},
 		"to be told":     {talliedVoteRow(), ""},
 		"nothing to ask": {sure, ""},
 	} {

@@ -47,11 +47,7 @@ func (v *voteForm) ruleOption(id roster.RuleID) (option dropdown.Option) {
 	own := v.secretaryPanel.committeeRules().CustomRules
 	if i := slices.IndexFunc(own, func(r admin.RuleRow) bool { return r.Rule.ID == id }); i >= 0 {
 		r := own[i]
-		parts := make([]string, len(r.Examples))
-		for i, e := range r.Examples {
-			parts[i] = translatePhrase(e)
-		}
-		option.Label, option.Detail = r.Rule.Name, i18n.Join("\n", translatePhrase(r.SourceCitation), upperFirst(translatePhrase(r.Threshold)), upperFirst(strings.Join(parts, "; ")))
+		option.Label, option.Detail = r.Rule.Name, i18n.Join("\n", translatePhrase(r.SourceCitation), upperFirst(translatePhrase(r.Threshold)))
 		return option
 	}
 	// The rule was removed from the room, but the vote has its own copy.

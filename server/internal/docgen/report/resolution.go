@@ -28,7 +28,7 @@ func (s MeetingData) Resolution(matter meeting.Matter) decree30.Document {
 	}
 	add("body", true, decree30.Run{Text: strings.ToUpper(body), Bold: true})
 	add("law", false, decree30.Run{Text: "Căn cứ Luật Tổ chức chính quyền địa phương số 72/2025/QH15;", Italic: true})
-	if r := last.Result.Rule; r.Confirmed && r.Source != "" {
+	if r := last.Result.Rule; (r.Confirmed || r.Set == poll.RuleSetConfidence) && r.Source != "" {
 		add("source", false, decree30.Run{Text: "Căn cứ " + r.Source + ";", Italic: true})
 	}
 	add("result", false, decree30.Run{Text: s.resolutionGround(matter), Italic: true})

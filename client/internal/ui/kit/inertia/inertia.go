@@ -1,4 +1,4 @@
-// Package inertia keeps a list scrolling after the finger has left it.
+// Package inertia keeps a list scrolling after the finger has left it, and says how far a wheel scrolls.
 package inertia
 
 import (

@@ -181,3 +181,12 @@ func Appearance(s poll.Side) ballotbutton.Appearance {
 	}
 	return ballotbutton.AppearancePlain
 }
+
+// ModeChip says whether a vote is open or secret.
+func ModeChip(m poll.Mode) fyne.CanvasObject {
+	chip := widget.NewChip(i18n.T("vote.mode."+string(m)), widget.ChipNeutral)
+	if m == poll.Secret {
+		return chip.WithIcon(icons.Lock)
+	}
+	return chip.WithIcon(icons.Users)
+}

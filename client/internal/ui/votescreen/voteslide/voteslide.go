@@ -1,4 +1,5 @@
-package votescreen
+// Package voteslide shows a vote on the projector.
+package voteslide
 
 import (
 	"slices"
@@ -19,10 +20,10 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// ProjectorView shows a vote on the projector: first the question, then the time and turnout, and the result once it
+// New shows a vote on the projector: first the question, then the time and turnout, and the result once it
 // is announced. The content is as large as fits; what still overflows is paged as slideIndex increases. The caller
 // keeps the text of timeLeft current.
-func ProjectorView(v votes.VoteOnProjector, slideIndex int, timeLeft *widget.Text) fyne.CanvasObject {
+func New(v votes.VoteOnProjector, slideIndex int, timeLeft *widget.Text) fyne.CanvasObject {
 	return pane.FitToProjector(slideIndex, projectorTextSizeCount, func(size int) fyne.CanvasObject {
 		return widget.WithPadding(40, 12, widget.Column(20-4*float32(size), projectorContent(v, size, slideIndex, timeLeft)...))
 	})
@@ -65,7 +66,10 @@ func projectorContent(v votes.VoteOnProjector, sizeIndex, slideIndex int, timeLe
 	case v.State != meeting.QuestionDisplayed:
 		title = i18n.T("vote.title")
 	}
-	chips := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading.Colored(theme.AccentColor)), buildVotingModeChip(v.Mode)}
+	chips := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading.Colored(theme.AccentColor)), resultview.ModeChip(v.Mode)}
+	if v.EarlierRounds > 0 {
+		chips = append(chips, widget.NewChip(i18n.T("vote.round", v.EarlierRounds+1), widget.ChipNeutral))
+	}
 	objects := []fyne.CanvasObject{widget.NewWrappingRow(14, chips...), widget.NewText(v.Question, questionStyle(v.Question, sizeIndex))}
 	switch {
 	case v.Result != nil:
@@ -115,13 +119,13 @@ func projectorResult(result votes.VoteResult, sizeIndex, slideIndex int) []fyne.
 
 // projectorBallotChoiceObjects shows the choices and the required majority.
 func projectorBallotChoiceObjects(v votes.VoteOnProjector, slideIndex int) []fyne.CanvasObject {
-	out := []fyne.CanvasObject{widget.NewText(translatePhrase(v.Threshold), widget.StyleHeading.Colored(theme.SecondaryTextColor))}
+	out := []fyne.CanvasObject{widget.NewText(v.Threshold.Render(i18n.T), widget.StyleHeading.Colored(theme.SecondaryTextColor))}
 	var lines []fyne.CanvasObject
 	part, from := Paginate(v.Choices, maxProjectorChoices, slideIndex)
 	for _, c := range part {
 		tone := resultview.Appearance(c.Side)
 		strong, _ := tone.Colors()
-		lines = append(lines, widget.Row(10, -1, widget.NewIcon(tone.Icon(), strong, 30), widget.NewText(translatePhrase(c.Label), widget.StyleHeading.Colored(strong))))
+		lines = append(lines, widget.Row(10, -1, widget.NewIcon(tone.Icon(), strong, 30), widget.NewText(c.Label.Render(i18n.T), widget.StyleHeading.Colored(strong))))
 	}
 	out = append(out, PageIndicator(from, len(part), len(v.Choices))...)
 	return append(out, widget.NewWrappingRow(28, lines...))
@@ -136,7 +140,7 @@ func projectorTurnout(v votes.VoteOnProjector, timeLeft *widget.Text) []fyne.Can
 	voted := widget.NewText(strconv.Itoa(v.VotedCount)+" / "+strconv.Itoa(v.VoterCount), widget.StyleLargeNumber.Colored(theme.AccentColor))
 	figures = append(figures, buildLabeledNumberPanel(voted, i18n.T("vote.have_voted"), theme.AccentColor, icons.Vote))
 	bar := chart.NewResultBar(40, chart.ResultBarSegment{Count: v.VotedCount, Appearance: ballotbutton.AppearancePlain}, chart.ResultBarSegment{Count: max(v.VoterCount-v.VotedCount, 0), IsNonVoters: true})
-	return []fyne.CanvasObject{pane.EqualColumnsOrStack(24, 300, figures...), bar, widget.NewText(translatePhrase(v.Threshold), widget.StyleHeading.Colored(theme.SecondaryTextColor))}
+	return []fyne.CanvasObject{pane.EqualColumnsOrStack(24, 300, figures...), bar, widget.NewText(v.Threshold.Render(i18n.T), widget.StyleHeading.Colored(theme.SecondaryTextColor))}
 }
 
 func buildLabeledNumberPanel(number *widget.Text, label string, color fyne.ThemeColorName, icon icons.Name) fyne.CanvasObject {
