@@ -3,6 +3,8 @@
 package minutes
 
 import (
+	"errors"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -47,6 +49,8 @@ type View struct {
 	Speaker string
 	// VotedCount and VoterCount are the turnout of the vote that is open on Target. VoterCount is 0 if there is none.
 	VotedCount, VoterCount int
+	// NeedsAmendedText means that a vote on Target waits for the secretary to upload the amended draft.
+	NeedsAmendedText bool
 	// TypingSince is when the user started typing, or zero.
 	TypingSince time.Time
 	// Rows holds the newest notes, up to the limit passed to NotesView. Total is the number of notes without that
@@ -109,6 +113,13 @@ func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDra
 	if v, ok := c.State.Contents[on].ActiveVote(); ok && v.State == meeting.AcceptingBallots {
 		out.VotedCount, out.VoterCount = c.Voted(on, v).Len(), len(v.Roll.Voters)
 	}
+	out.NeedsAmendedText = slices.ContainsFunc(c.State.Contents[on].Votes, func(v meeting.Voting) bool {
+		if v.State != meeting.Prepared || v.Plan.Kind != meeting.Adoption {
+			return false
+		}
+		refusal, ok := errors.AsType[*meeting.Refusal](c.State.Contents[on].CheckMatter(v))
+		return ok && refusal.Code == meeting.NeedsAmendedText
+	})
 	out.Rows, out.Total = c.newestNoteRows(itemID, limit)
 	return out
 }

@@ -260,7 +260,8 @@ func reachedQuorumLate(s meeting.State, ref meeting.OfficialRef) bool {
 func openConclusions(c agenda.MeetingContext, ref meeting.OfficialRef) (out []agenda.ItemRow) {
 	for _, id := range c.State.ItemsConcludedIn(ref) {
 		row := c.BuildItemRow(id)
-		if row.Conclusion.ApprovedAt.IsZero() && (row.Conclusion.Text != "" || row.State == meeting.Done && row.Kind != meeting.ItemOther) {
+		isDecided := slices.ContainsFunc(row.Votes, func(v agenda.ItemVote) bool { return v.ResultAnnounced })
+		if row.Conclusion.ApprovedAt.IsZero() && (row.Conclusion.Text != "" || row.State == meeting.Done && row.Kind != meeting.ItemOther && !isDecided) {
 			out = append(out, agenda.ItemRow{ID: id, Number: row.Number, Title: row.Title, Conclusion: row.Conclusion})
 		}
 	}

@@ -62,8 +62,11 @@ type WaitingSpeaker struct {
 // formOfAddress returns how the chair addresses p. A guest may not be a party member, and is never called "comrade".
 func formOfAddress(s meeting.State, p meeting.Participant) meeting.FormOfAddress {
 	form := cmp.Or(s.Address, meeting.Comrade)
-	if form == meeting.Comrade && p.HasRole(meeting.Guest) {
+	switch {
+	case form == meeting.Comrade && p.HasRole(meeting.Guest):
 		return meeting.Deputy
+	case form == meeting.Deputy && !p.Member: // in a council, only the elected are deputies
+		return meeting.SirMadam
 	}
 	return form
 }

@@ -62,6 +62,7 @@ type BallotView struct {
 	// SubjectOutdated is true if the document that the vote is about now has a newer version.
 	SubjectOutdated    bool
 	ItemHasDocuments   bool
+	EarlierRounds      int
 	Method             poll.Method
 	Mode               poll.Mode
 	Choices            []Choice

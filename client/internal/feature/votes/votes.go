@@ -94,6 +94,7 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 		VoteRef: c.VoteRef(item, v), Status: agenda.SyncStatusOf(c.View), MeetingTitle: c.State.Title, Item: c.BuildItemRow(item), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
 		Choices: c.buildChoices(p.Options), Grades: c.buildChoices(p.Grades), MaxSelectedOptions: p.MaxChoices, AllowsRemarks: p.AllowRemarks, Threshold: v.Plan.DescribeRequiredVotes(c.voterRollOf(item, v)), State: v.State,
 		VotedCount: c.Voted(item, v).Len(), VoterCount: len(v.Roll.Voters), ReminderCount: v.Reminded, CancelReason: v.Reason, BallotListCheck: rec.PublishedListCheck, IsWrittenOpinion: v.Plan.InAdvance, Deadline: v.Deadline}
+	out.EarlierRounds = v.EarlierRounds
 	out.ItemHasDocuments = len(out.Item.Documents) > 0
 	out.Item.UsedTime, out.Item.ExceedsPlannedTime, out.Item.Documents, out.Item.Votes = 0, false, nil, nil
 	out.HasDeadline, out.ClosesAt = c.closingTime(v)

@@ -51,6 +51,9 @@ func (s *Screen) refreshHeader() {
 // attendanceChip is green with a quorum, and opens the attendance list.
 func (s *Screen) attendanceChip() bar.Item {
 	q, icon, kind := s.view.Quorum, icons.Users, widget.ChipPositive
+	if s.view.Phase == meeting.Published {
+		q = s.view.OpeningQuorum // which counts the chair
+	}
 	if !q.IsMet() {
 		icon, kind = icons.TriangleAlert, widget.ChipNegative
 	}

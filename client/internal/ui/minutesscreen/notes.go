@@ -50,6 +50,8 @@ func (v *tab) refreshNotes() {
 		v.speaker.SetText(display.JoinWithDots(datefmt.Time(m.TypingSince.Local()), m.Speaker))
 	case m.VoterCount > 0:
 		v.speaker.SetText(i18n.JoinWithDots(i18n.T("vote.state.accepting_ballots"), i18n.T("vote.turnout", m.VotedCount, m.VoterCount)))
+	case m.NeedsAmendedText:
+		v.speaker.SetText(i18n.T("notes.chair_waits"))
 	case m.Speaker != "":
 		v.speaker.SetText(i18n.T("notes.speaks", m.Speaker))
 	default:

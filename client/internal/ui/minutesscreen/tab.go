@@ -115,6 +115,9 @@ func (v *tab) refreshItemPicker() {
 	if on := v.notesView.Target; on.ID != "" {
 		title = on.Number + ". " + on.Title
 	}
+	if v.notesView.NeedsAmendedText {
+		title = i18n.T("notes.needs_amended_text")
+	}
 	v.itemTitle.SetText(title)
 	items := v.Minutes.NoteTargets(v.meetingID)
 	options := []dropdown.Option{{Label: i18n.T("notes.all"), Detail: i18n.T("notes.all_help")}}

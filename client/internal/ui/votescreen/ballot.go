@@ -167,7 +167,7 @@ func (b *Ballot) dismiss() {
 func (b *Ballot) Refresh() {
 	if b.isShown {
 		v, ok := b.actions.Ballot(b.view.VoteRef)
-		if ok && b.minimized && isResultOutdated(b.view, v) {
+		if ok && isResultOutdated(b.view, v) {
 			b.dismiss()
 			return
 		}

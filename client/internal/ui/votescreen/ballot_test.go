@@ -98,13 +98,12 @@ func TestNoticeOfUnsentBallotStays(t *testing.T) {
 	}
 }
 
-func TestResultBannerLeavesWithItsItem(t *testing.T) {
+func TestResultLeavesWithItsItem(t *testing.T) {
 	for check, stays := range map[votes.BallotListCheck]bool{newlyOpenedBallot().BallotListCheck: false, votes.BallotMissingFromList: true} {
 		d := &fakeBallotActions{views: []votes.BallotView{announcedBallot(largeResultRow(3).Result, check)}}
 		d.views[0].Item.IsCurrent = true
 		b, _ := showBallot(t, d, lightTheme, tabletSize)
 		b.Open(d.views[0].VoteRef)
-		b.minimize()
 		d.views[0].Item.IsCurrent = false
 		if b.Refresh(); b.isShown != stays {
 			t.Errorf("check %v: shown = %t", check, b.isShown)

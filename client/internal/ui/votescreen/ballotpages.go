@@ -75,6 +75,9 @@ func (b *Ballot) header() []fyne.CanvasObject {
 		kind = "vote.ahead.answer"
 	}
 	chips := []fyne.CanvasObject{widget.NewText(strings.ToUpper(i18n.T(kind)), widget.StyleStrong.Colored(theme.AccentColor)), resultview.ModeChip(v.Mode)}
+	if v.EarlierRounds > 0 {
+		chips = append(chips, widget.NewChip(i18n.T("vote.round", v.EarlierRounds+1), widget.ChipWaiting))
+	}
 	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
 		b.timeLeftChip = followTimeLeft(newTimeLeftChip(), v.ClosesAt)
 		chips = append(chips, b.timeLeftChip)

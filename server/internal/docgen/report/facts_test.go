@@ -299,7 +299,7 @@ func TestDocumentsStateSecretAndRepeatedVotes(t *testing.T) {
 		"a vote of confidence": {func(s *meetingScript) {
 			_ = s.open(sevenMembers...).prepare("fee", "v", meeting.TemplateVoteOfConfidence, "Lấy phiếu tín nhiệm", "Ông Giáp", "Bà Ất") // the tally fails without it
 			countByHand(s, "v", poll.ManualTally{Grades: [][]int{{5, 2, 0}, {1, 2, 4}}})
-		}, []string{"minutes: Bà Ất (quá nửa tín nhiệm thấp", "notice: Bà Ất (quá nửa tín nhiệm thấp", "resolution: Căn cứ Nghị quyết số 96/2023/QH15", "resolution: Bà Ất", "resolution! từ chức"}},
+		}, []string{"minutes: Bà Ất (quá nửa số phiếu là tín nhiệm thấp", "notice: Bà Ất (quá nửa số phiếu là tín nhiệm thấp", "resolution: Căn cứ Nghị quyết số 96/2023/QH15", "resolution: Bà Ất", "resolution! từ chức"}},
 	})
 }
 

@@ -23,6 +23,9 @@ func (s MeetingData) Resolution(matter meeting.Matter) decree30.Document {
 	body := cmp.Or(s.Office.Org.Bodies[s.Meeting.Body].Name, s.issuerName(official.Resolution))
 	out := decree30.Document{Title: "Nghị quyết: " + question, Author: s.Room, Created: s.documentTime(), Head: decree30.Head{Draft: true},
 		Kind: "NGHỊ QUYẾT", Subject: []string{question}}
+	if len(matter.Winners) > 0 && matter.Kind == meeting.Election || len(last.Plan.Poll.Grades) > 0 {
+		out.Subject = []string{"Về việc xác nhận kết quả " + lowerFirst(question)}
+	}
 	add := func(id string, isCentered bool, runs ...decree30.Run) {
 		out.Body = append(out.Body, decree30.BlockGroup{ID: id, Blocks: []decree30.Block{decree30.Text{Center: isCentered, Runs: runs}}})
 	}

@@ -277,7 +277,7 @@ func voteSummary(c protocol.VoteCounts, what string) (out []string) {
 	if len(out) == 0 {
 		return []string{noFigures(what + " nào đã công bố kết quả")}
 	}
-	out[len(out)-1] += " Vấn đề được đưa ra lại trong cùng một nội dung họp chỉ tính lần cuối."
+	out[len(out)-1] += " Vấn đề được đưa ra lại trong cùng một nội dung họp chỉ tính lần cuối; bầu cử tính từng vòng."
 	return out
 }
 

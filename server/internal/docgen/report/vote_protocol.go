@@ -223,7 +223,7 @@ func (v Vote) namedBallotBlocks() []decree30.Block {
 	}
 	if !v.Voting.Plan.InAdvance {
 		for _, who := range v.byPrecedence(v.Voting.PendingVoters()) {
-			table.Rows = append(table.Rows, []string{strconv.Itoa(len(table.Rows) + 1), v.name(who), v.People[who].FullPosition(), "Không có phiếu được tính"})
+			table.Rows = append(table.Rows, []string{strconv.Itoa(len(table.Rows) + 1), v.name(who), v.People[who].FullPosition(), "Chưa gửi phiếu khi biểu quyết kết thúc"})
 		}
 	}
 	return []decree30.Block{decree30.Heading{Text: "III. KẾT QUẢ THEO TÊN", Level: 1}, table}

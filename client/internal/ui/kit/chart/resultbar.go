@@ -95,7 +95,7 @@ func (b *ResultBar) placeSegment(s ResultBarSegment, x, w, height float32, box *
 	side, gap := height*0.34, height*0.12
 	fw := countText.NaturalWidth()
 	fh := countText.HeightFor(fw + 1)
-	countText.Hidden = s.Count <= 0 || w < fw+gap
+	countText.Hidden = s.Count <= 0 || s.IsNonVoters || w < fw+gap // a figure without an icon would read as votes against
 	icon.Hidden = s.Count <= 0 || s.IsNonVoters || w < fw+side+3*gap
 	left := x + (w-fw)/2
 	if !icon.Hidden {

@@ -14,6 +14,9 @@ type horizontalRange struct{ from, to float32 }
 const (
 	textSideMargin    = 0.02
 	maxTextWidthRatio = 1.6
+	// minFittedWidth is the share of the page's width that stays visible. A short line would otherwise be enlarged until
+	// the view shows only the top margin.
+	minFittedWidth = 0.6
 )
 
 // textRangeWithMargin returns the horizontal extent of the text plus a small margin, or the whole width if that is
@@ -33,7 +36,7 @@ func (g pageGeometry) textFitZoom() float32 {
 		return 0
 	}
 	t := g.textRangeWithMargin()
-	return min(g.viewWidth, maxTextWidthRatio*g.viewHeight) / (t.to - t.from)
+	return min(g.viewWidth, maxTextWidthRatio*g.viewHeight) / max(t.to-t.from, minFittedWidth*g.pageWidth)
 }
 
 // textRangesByPageSize maps a page size to the horizontal range that contains the text of all pages of that size seen
