@@ -232,7 +232,7 @@ func (t *Tasks) LatestReports(ctx context.Context, tasks []task.Task) (map[task.
 			return nil, err
 		}
 		for _, step := range append([]task.HistoryStep{full.Result}, full.Steps...) {
-			isReport := step.Kind == (task.Reported{}).Kind() || step.Kind == (task.TaskSubmitted{}).Kind() && !step.At.Before(full.Result.At)
+			isReport := step.Kind == (task.Reported{}).Kind() || step.Kind == (task.TaskSubmitted{}).Kind() && step.ID == full.Result.ID
 			if isReport && step.Text != "" && !step.At.Before(out[row.ID].At) {
 				out[row.ID] = step
 			}

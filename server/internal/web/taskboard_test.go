@@ -72,6 +72,16 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 	if status := p.devices[meetingSecretary].callJSON("GET", "/v1/task-stats", nil, &figures); status != http.StatusOK || len(figures.Stats) != 1 || figures.Stats[0].OpenCount != 1 {
 		t.Errorf("%d, %+v", status, figures)
 	}
+	ref := task.Ref{Task: "t-open"}
+	lead.taskCommand(servertest.Delegate, "submit", task.Submit{Ref: ref, Message: task.Message{Step: "done", Text: "Bị trả lại"}})
+	chair.taskCommand(servertest.Chair, "return", task.Return{Ref: ref, Result: "done", Text: "Làm tiếp"})
+	for _, isReplaced := range []bool{false, true} {
+		_, review = p.devices[servertest.Secretary].readResponse("GET", "/v1/tasks?format=docx&review", nil)
+		if text := servertest.DOCXText(t, []byte(review)); strings.Contains(text, "Bị trả lại") == isReplaced {
+			t.Errorf("the returned report is replaced: %t; the review says %s", isReplaced, text)
+		}
+		lead.taskCommand(servertest.Delegate, "again", task.Submit{Ref: ref, Message: task.Message{Step: "again"}, Last: "done"})
+	}
 }
 
 // Anyone with a calendar's URL can read it, until the URL is regenerated.

@@ -156,7 +156,8 @@ func (d Desk) Offers(meetingID string) (out []Row) {
 		})
 		isOnAgenda := slices.ContainsFunc(target.Agenda, func(item meeting.ItemID) bool { return target.ItemDetails(item).Title == announcementTitle(m.Title) })
 		wasTakenOff := status.ReportedIn == meetingID && !slices.ContainsFunc(target.Agenda, isAnnouncement)
-		if status.Stage == string(meeting.StageClosed) && slices.Contains(m.Roles, string(meeting.Secretary)) && now.Sub(m.Since) < offerPeriod &&
+		isOfOtherBody := m.Body != "" && target.Body != "" && m.Body != target.Body
+		if !isOfOtherBody && status.Stage == string(meeting.StageClosed) && slices.Contains(m.Roles, string(meeting.Secretary)) && now.Sub(m.Since) < offerPeriod &&
 			!isOnAgenda && (status.ReportedIn == "" || isCalledOff || wasTakenOff) {
 			out = append(out, buildRow(m, false, now))
 		}

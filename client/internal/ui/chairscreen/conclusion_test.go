@@ -25,7 +25,7 @@ func viewWithConclusion() chair.ConsoleView {
 
 func TestDraftConclusionsCanBeOpenedOrSkipped(t *testing.T) {
 	runWithConsole(t, viewWithConclusion(), func(t *testing.T, r *fakeConsoleServices, _ *Screen, c fyne.Canvas) {
-		for _, label := range []string{i18n.T("chair.review"), i18n.T("chair.drafts") + " · 2", briefItemName(r.view.Items[0]), i18n.T("chair.next_short")} {
+		for _, label := range []string{i18n.T("chair.review"), i18n.T("chair.drafts_count", 2), briefItemName(r.view.Items[0]), i18n.T("chair.next_short")} {
 			pressButton(t, c, label)
 		}
 		if !slices.Equal(r.recordedCommands, []string{"conclusion i2", "conclusion i1", "do next i3"}) {

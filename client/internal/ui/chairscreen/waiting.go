@@ -48,14 +48,13 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 
 // draftsLabel counts the draft conclusions, or names the item of the only one if that item is not running.
 func (s *Screen) draftsLabel() string {
-	detail := ""
 	if all := s.view.DraftConclusions; len(all) > 1 {
-		detail = i18n.FormatNumber(len(all))
+		return i18n.T("chair.drafts_count", len(all))
 	} else if len(all) == 1 && all[0] != s.view.CurrentItem {
 		item, _ := s.findItem(all[0])
 		return i18n.T("chair.draft_of", item.Number)
 	}
-	return i18n.JoinWithDots(i18n.T("chair.drafts"), detail)
+	return i18n.T("chair.drafts")
 }
 
 func (s *Screen) voteStatus() votescreen.Status {

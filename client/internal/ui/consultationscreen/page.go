@@ -216,6 +216,9 @@ func (v *page) buildQuestions() []fyne.CanvasObject {
 			}
 			objects = append(objects, widget.NewBanner(kind, meeting.ConsultationVerdict(r).Render(i18n.T), "", nil),
 				secondaryText(i18n.T("consultation.counts", r.For-len(r.SilentConsent), r.Against, r.Neutral, r.Voters-r.Cast)))
+			if r.Verdict == poll.Passed && r.For < r.Needed {
+				objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.passed_by_tie"), "", nil))
+			}
 		} else if own := v.view.Answer.Ballots; n < len(own) {
 			objects = append(objects, ballotText(i18n.T("consultation.your_answer"), own[n]))
 		}
@@ -295,7 +298,7 @@ func (v *page) memberChips(m consultations.Member) (chips []*widget.Chip) {
 		}
 	}
 	add(m.HasAnswered, "consultation.answered", widget.ChipPositive)
-	add(!m.HasAnswered && !v.view.Sent.At.IsZero() && len(m.LateAnswer.Ballots) == 0, "consultation.not_answered", widget.ChipNeutral)
+	add(!m.HasAnswered && !m.HasLeft && !v.view.Sent.At.IsZero() && len(m.LateAnswer.Ballots) == 0, "consultation.not_answered", widget.ChipNeutral)
 	add(m.Answer.IsSigned(), "consultation.signed", widget.ChipNeutral)
 	add(len(m.LateAnswer.Ballots) > 0, "consultation.late", widget.ChipNegative)
 	add(m.HasLeft, "consultation.left", widget.ChipNeutral)

@@ -49,10 +49,24 @@ func (x *meetingFields) addOrganizerFields(v admin.OrgView, m admin.MeetingForm,
 		if unit := structure.Bodies[x.body.Selected()].Unit; unit != "" {
 			x.hostUnit.Select(unit)
 		}
-		if structure.Bodies[x.body.Selected()].IsCouncil && x.formOfAddress.SelectedIndex() == 0 { // this also allows formal questions
-			x.formOfAddress.Set(slices.Index(formsOfAddress, meeting.Deputy), true)
+		if structure.Bodies[x.body.Selected()].IsCouncil {
+			x.proposeCouncilSession()
 		}
 		x.form.ScheduleAutosave()
+	}
+}
+
+// councilSessionKind is one of the suggested kinds of meeting.
+const councilSessionKind = "Kỳ họp Hội đồng nhân dân"
+
+// proposeCouncilSession fills the fields that are still at their defaults. The form of address also allows formal questions,
+// and the kind keeps the committee's tasks out of the council's review.
+func (x *meetingFields) proposeCouncilSession() {
+	if x.formOfAddress.SelectedIndex() == 0 {
+		x.formOfAddress.Set(slices.Index(formsOfAddress, meeting.Deputy), true)
+	}
+	if x.kind.Value() == "" {
+		x.kind.Field.SetText(councilSessionKind)
 	}
 }
 

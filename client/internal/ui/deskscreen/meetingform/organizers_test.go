@@ -6,6 +6,8 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 )
 
 func TestChoosingABodyProposesItsUnit(t *testing.T) {
@@ -28,6 +30,20 @@ func TestChoosingABodyProposesItsUnit(t *testing.T) {
 		}
 	})
 	suite.TakeScreenshot(t, "details-with-body", desktest.FakeWithUnits, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.Open() })
+}
+
+func TestChoosingACouncilProposesItsKindAndFormOfAddress(t *testing.T) {
+	f := desktest.FakeWithUnits()
+	f.Units.Room.Org.Bodies = map[org.BodyID]org.Body{"council": {ID: "council", Name: "Hội đồng nhân dân xã", IsCouncil: true}}
+	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
+		x := newMeetingFields(b.UI.forms, "new", admin.MeetingForm{})
+		x.form.Open("", i18n.T("desk.create"), x.objects()...)
+		b.OpenDropDown(i18n.T("bodies.title"))
+		b.PickOption("Hội đồng nhân dân xã")
+		if m := x.readValidValues(admin.MeetingForm{}); m.Kind != councilSessionKind || m.FormOfAddress != meeting.Deputy {
+			t.Errorf("%+v", m)
+		}
+	})
 }
 
 func TestUnitAdministratorChoosesOnlyAmongOwnUnits(t *testing.T) {
