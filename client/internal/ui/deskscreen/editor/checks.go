@@ -30,9 +30,10 @@ func (ed *Editor) NextStep() pane.Step {
 	case v.IsUnitDraft && v.CanEdit:
 		return ed.participants.HandoverStep()
 	}
+	isSending := ed.shownTab == ed.invitationTab && v.Phase == meeting.Draft // an invitation need not wait for a submitted file
 	for _, r := range v.Submissions {
 		isShown := ed.shownTab == ed.agendaTab && ed.Meeting.SelectedItemID == r.Item
-		if len(r.AwaitingReview) > 0 && v.CanEdit && !isShown && ed.shownTab != ed.invitationTab { // an invitation need not wait for it
+		if len(r.AwaitingReview) > 0 && v.CanEdit && !isShown && !isSending {
 			return pane.Step{Label: i18n.T("chair.read"), Missing: i18n.Join(": ", i18n.T("approving.waits"), r.AwaitingReview[0].FileName),
 				Run: func() { ed.showItem(r.Item) }}
 		}
