@@ -238,7 +238,7 @@ func TestRestorePrintsBackupAgeAndRevokesSessions(t *testing.T) {
 	runCLI(t, 0, "backup", "--data", dir, encrypted)
 	checkTextContains(t, runCLI(t, 0, "restore", "--lang", "en", "--check", encrypted), "origin is not checked")
 	checkTextContains(t, runCLI(t, 0, "restore", "--lang", "vi", "--check", "--recovery-key", key, encrypted), "còn nguyên vẹn", "cách đây 0 phút")
-	checkTextContains(t, runCLI(t, 1, "restore", "--lang", "vi", "--data", dir, encrypted), "đã có một phòng họp")
+	checkTextContains(t, runCLI(t, 1, "restore", "--lang", "vi", "--data", dir, encrypted), "không trống")
 	checkTextContains(t, runCLI(t, 1, "restore", "--lang", "vi", "--check", t.TempDir()), "không có bản sao lưu nào")
 	checkTextContains(t, runCLI(t, 0, "restore", "--lang", "vi", "--data", t.TempDir(), "--recovery-key", key, encrypted), "mã PIN đã đổi", "Đã khôi phục")
 	checkTextContains(t, runCLI(t, 1, "restore", "--data", t.TempDir(), encrypted), "--recovery-key")

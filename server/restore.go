@@ -52,7 +52,7 @@ var vietnameseRestoreErrors = []struct {
 	err  error
 	text string
 }{
-	{backup.ErrTargetExists, "Thư mục dữ liệu đã có một phòng họp. Hãy chuyển thư mục đó đi nơi khác, hoặc chọn thư mục trống."},
+	{backup.ErrTargetExists, "Thư mục dữ liệu không trống, có thể vì máy chủ đã chạy một lần. Hãy chuyển thư mục đó đi nơi khác, hoặc chọn thư mục trống."},
 	{backup.ErrKeyRequired, "Cần khóa trên phiếu khôi phục. Hãy nhập khóa khi được hỏi, hoặc dùng --recovery-key."},
 	{backup.ErrMalformedKey, "Khóa khôi phục chưa đúng. Khóa bắt đầu bằng AGE-SECRET-KEY-1; hãy dò lại từng ký tự."},
 	{backup.ErrWrongKey, "Khóa này không mở được bản sao lưu này. Hãy so số hiệu khóa trên phiếu khôi phục."},

@@ -269,7 +269,7 @@ func (v *page) buildMemberTable() fyne.CanvasObject {
 		rows = append(rows, table.Row{ID: string(m.ID), Cells: []table.Cell{name, {Text: m.FullPosition()}, state}})
 	}
 	v.members.SetColumns(table.Column{Title: i18n.T("desk.column_name"), Width: 170, Stretch: 1, Wraps: true},
-		table.Column{Title: i18n.T("desk.column_position"), Width: 120, Stretch: 2}, table.Column{Width: 150})
+		table.Column{Title: i18n.T("desk.column_position"), Width: 120, Stretch: 2}, table.Column{Width: 185})
 	v.members.SetRows(rows)
 	return widget.Column(8, widget.NewText(v.membersTitle(), widget.StyleStrong), widget.NewTightPanel(v.members))
 }

@@ -2,6 +2,7 @@ package votescreen
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -117,5 +118,19 @@ func TestResultSaysThatALateBallotWasNotCounted(t *testing.T) {
 	b, w := showBallot(t, d, lightTheme, tabletSize)
 	if b.Open(d.views[0].VoteRef); !showsText(w, i18n.T("vote.late")) {
 		t.Error("the voter believes that her ballot is in the result")
+	}
+}
+
+func TestTapOnAnotherCandidateIsNeverIgnored(t *testing.T) {
+	for seats, want := range map[int][]int{1: {2}, 2: {0, 1}} {
+		d := &fakeBallotActions{views: []votes.BallotView{electionBallot()}}
+		d.views[0].MaxSelectedOptions = seats
+		b, _ := showBallot(t, d, lightTheme, tabletSize)
+		for i := range 3 {
+			b.choiceButtons[i].OnTapped()
+		}
+		if isTold := strings.Contains(b.countLabel.Text(), i18n.T("vote.pick_up_to", seats)); !slices.Equal(b.selection, want) || isTold != (seats > 1) {
+			t.Errorf("%d seats: selected %v, and shows %q", seats, b.selection, b.countLabel.Text())
+		}
 	}
 }

@@ -219,11 +219,18 @@ func (b *Ballot) toggleChoice(i int) {
 			next = append(next, j)
 		}
 	}
-	if len(next) > b.view.MaxSelectedOptions {
-		return // the maximum number of choices is already selected
+	switch limit := b.view.MaxSelectedOptions; {
+	case len(next) <= limit:
+	case limit == 1: // as with radio buttons
+		next = []int{i}
+	default:
+		b.countLabel.SetText(i18n.JoinWithDots(i18n.T("vote.picked", limit, limit), i18n.T("vote.pick_up_to", limit)))
+		return
 	}
 	b.selection = next
-	b.choiceButtons[i].SetSelected(isSelected(b.selection, i))
+	for j, button := range b.choiceButtons {
+		button.SetSelected(isSelected(next, j))
+	}
 	b.updateSelectionCount()
 }
 
