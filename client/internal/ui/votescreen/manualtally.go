@@ -162,6 +162,11 @@ func (f *manualTallyForm) enteredSum() (sum int) {
 	return sum
 }
 
+// isImpliedZero reports whether a field is empty in a show of hands whose other fields account for everybody present.
+func (f *manualTallyForm) isImpliedZero(field *input.TextField) bool {
+	return field.Text() == "" && f.ballotsCastField == nil && f.enteredSum() == f.view.PresentCount
+}
+
 // onChanged updates the sum, and asks for the Chairman's vote if it breaks a tie.
 func (f *manualTallyForm) onChanged() {
 	if f.ballotsCastField != nil {
@@ -231,10 +236,9 @@ func (f *manualTallyForm) readTally() (out poll.ManualTally, invalidField *input
 	if f.view.Method == poll.Grade {
 		return f.readGrades(out)
 	}
-	isComplete := f.ballotsCastField == nil && f.enteredSum() == there // an empty field can then only mean 0
 	for _, field := range f.countFields {
 		n, ok := parseCount(field)
-		if !ok && (!isComplete || field.Text() != "") || n > there {
+		if !ok && !f.isImpliedZero(field) || n > there {
 			return refuse(field, "vote.figures.range", there)
 		}
 		out.Counts = append(out.Counts, n)
