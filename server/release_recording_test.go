@@ -23,7 +23,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// recording is what a release's client and server said to each other, starting at the time At.
+// recording holds the HTTP and WebSocket traffic of a release. At is the server's time at its start.
 type recording struct {
 	At        time.Time  `json:"at"`
 	Exchanges []exchange `json:"exchanges"`
@@ -37,20 +37,20 @@ type exchange struct {
 	Received []json.RawMessage `json:"received"`
 }
 
-// conversation sends exchanges to a room. The first must be the sign-in.
-type conversation struct {
+// replayClient sends exchanges to a room. The first must be the sign-in.
+type replayClient struct {
 	t      *testing.T
 	room   *servertest.Room
 	api    *apiClient
 	socket *websocket.Conn
 }
 
-func newConversation(t *testing.T, room *servertest.Room) *conversation {
+func newReplayClient(t *testing.T, room *servertest.Room) *replayClient {
 	p := &process{t: t, fingerprint: room.Fingerprint.String()}
-	return &conversation{t: t, room: room, api: &apiClient{http: p.anonymousClient(), url: room.URL}}
+	return &replayClient{t: t, room: room, api: &apiClient{http: p.anonymousClient(), url: room.URL}}
 }
 
-func (c *conversation) call(request string, body json.RawMessage) (status int, response json.RawMessage) {
+func (c *replayClient) call(request string, body json.RawMessage) (status int, response json.RawMessage) {
 	method, path, _ := strings.Cut(request, " ")
 	status, err := c.api.send(method, path, "application/json", bytes.NewReader(body), &response)
 	noError(c.t, err)
@@ -62,8 +62,8 @@ func (c *conversation) call(request string, body json.RawMessage) (status int, r
 	return status, response
 }
 
-// say sends a message, and passes the server's messages to isLast until that returns true.
-func (c *conversation) say(message json.RawMessage, isLast func(json.RawMessage) bool) error {
+// writeAndRead sends a message, and passes the server's messages to isLast until that returns true.
+func (c *replayClient) writeAndRead(message json.RawMessage, isLast func(json.RawMessage) bool) error {
 	if c.socket == nil {
 		dialer := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(c.room.Fingerprint))}
 		socket, response, err := dialer.Dial(strings.Replace(c.room.URL, "https", "wss", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + c.api.token}})
@@ -83,15 +83,15 @@ func (c *conversation) say(message json.RawMessage, isLast func(json.RawMessage)
 
 // record reads the room of newRoomWithAllDataKinds, and then continues its meeting.
 func record(t *testing.T, room *servertest.Room, at time.Time) recording {
-	out, c := recording{At: at}, newConversation(t, room)
+	out, c := recording{At: at}, newReplayClient(t, room)
 	must := func(data []byte, err error) json.RawMessage { noError(t, err); return data }
 	call := func(request string, body json.RawMessage) {
 		status, response := c.call(request, body)
 		out.Exchanges = append(out.Exchanges, exchange{request, body, status, []json.RawMessage{response}})
 	}
-	say := func(m protocol.Message) {
+	writeAndRead := func(m protocol.Message) {
 		e, awaited := exchange{Sent: must(json.Marshal(m))}, max(len(m.StreamPositions), 1)
-		noError(t, c.say(e.Sent, func(data json.RawMessage) bool {
+		noError(t, c.writeAndRead(e.Sent, func(data json.RawMessage) bool {
 			var got protocol.Message
 			if noError(t, json.Unmarshal(data, &got)); got.Type != protocol.TypePresence {
 				e.Received = append(e.Received, data)
@@ -104,7 +104,7 @@ func record(t *testing.T, room *servertest.Room, at time.Time) recording {
 		out.Exchanges = append(out.Exchanges, e)
 	}
 	send := func(stream string, body json.RawMessage) {
-		say(protocol.Message{Type: protocol.TypeCommand, Stream: stream, Command: fmt.Sprint(len(out.Exchanges)), Body: body})
+		writeAndRead(protocol.Message{Type: protocol.TypeCommand, Stream: stream, Command: fmt.Sprint(len(out.Exchanges)), Body: body})
 	}
 	call("POST /v1/sessions", must(json.Marshal(protocol.SignInRequest{Person: firstSecretaryID, PIN: firstPIN, Device: protocol.Device{ID: "tablet"}})))
 	state, err := room.Services().Registry.UnfilteredState(t.Context(), "m")
@@ -118,7 +118,7 @@ func record(t *testing.T, room *servertest.Room, at time.Time) recording {
 	for _, stream := range []string{protocol.RoomStream, protocol.MeetingStream("m"), protocol.ItemStream("m", "i"), protocol.InkStream("m", "i", "d"), protocol.PrivateStream("m")} {
 		hello.StreamPositions = append(hello.StreamPositions, protocol.Position{Stream: stream})
 	}
-	say(hello)
+	writeAndRead(hello)
 	note := textNoteStroke()
 	note.ID = "later"
 	send(protocol.PrivateStream("m"), must(meeting.EncodeCommand(meeting.AddStroke{Item: "i", Document: "d", Stroke: note})))
@@ -144,7 +144,7 @@ func record(t *testing.T, room *servertest.Room, at time.Time) recording {
 
 // replay sends the recorded requests. Each answer must have everything that the recorded one had.
 func (r recording) replay(t *testing.T, room *servertest.Room) {
-	c := newConversation(t, room)
+	c := newReplayClient(t, room)
 	var unmatched []json.RawMessage // an event may arrive before or after its command's answer
 	for _, e := range r.Exchanges {
 		if e.Request != "" {
@@ -155,7 +155,7 @@ func (r recording) replay(t *testing.T, room *servertest.Room) {
 			continue
 		}
 		awaited := slices.Clone(e.Received)
-		err := c.say(e.Sent, func(got json.RawMessage) bool {
+		err := c.writeAndRead(e.Sent, func(got json.RawMessage) bool {
 			unmatched = append(unmatched, got)
 			awaited = slices.DeleteFunc(awaited, func(want json.RawMessage) bool {
 				return slices.ContainsFunc(unmatched, func(got json.RawMessage) bool { return missingFrom(got, want) == "" })

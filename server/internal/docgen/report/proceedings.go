@@ -336,7 +336,7 @@ func (s MeetingData) voteCounts(v record.Vote) []string {
 
 const gradedColumnTitle = "Người được lấy phiếu tín nhiệm"
 
-// gradesTable returns the result table of a vote of confidence. With withNotes, it says what the law provides for a low result.
+// gradesTable returns the result table of a vote of confidence. If withNotes is true, a low result includes its legal consequence.
 func gradesTable(v Vote, withNotes bool) decree30.Table {
 	out := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: gradedColumnTitle, Width: 60}}}
 	for _, g := range v.Voting.Plan.Poll.Grades {
