@@ -169,7 +169,8 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data report.Meet
 		j.addConfirmedFacts(&e)
 		out = append(out, e)
 	}
-	for _, v := range s.Contents[id].Votes {
+	byTime := func(a, b meeting.Voting) int { return a.Closed.Compare(b.Closed) }
+	for _, v := range slices.SortedStableFunc(slices.Values(s.Contents[id].Votes), byTime) {
 		ref := s.OfficialRefOfVote(official.VoteProtocol, id, v.ID)
 		if !needsVoteRecord(s, id, v) {
 			continue

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 
 	"phonghop/shared/domain/official"
 	"phonghop/shared/text"
@@ -133,10 +134,23 @@ func (s State) OfficialSubject(ref OfficialRef, v official.Version) string {
 	if ref.Type == official.VoteProtocol && vote.EarlierRounds > 0 { // all rounds have the same question
 		vote.Plan.Question += fmt.Sprintf(" (vòng %d)", vote.EarlierRounds+1)
 	}
-	draft.Title = strings.TrimPrefix(draft.Title, "Dự thảo ")
-	words := strings.Fields(cmp.Or(v.Subject, s.OfficialDocument(ref).Settings.Subject, draft.Title, vote.Plan.Question))
+	words := strings.Fields(cmp.Or(v.Subject, s.OfficialDocument(ref).Settings.Subject, adoptedTitle(draft.Title), vote.Plan.Question))
 	subject := []rune(strings.Join(words, " "))
 	return string(subject[:min(len(subject), official.MaxSubject)])
+}
+
+// adoptedTitle returns a draft's title without "Dự thảo", or "" if the rest only names the kind of document.
+func adoptedTitle(draft string) string {
+	words := strings.Fields(draft)
+	if len(words) >= 2 && strings.EqualFold(words[0]+" "+words[1], "dự thảo") {
+		words = words[2:]
+	}
+	title := []rune(strings.Join(words, " "))
+	if len(title) == 0 || strings.EqualFold(string(title), "nghị quyết") {
+		return ""
+	}
+	title[0] = unicode.ToUpper(title[0])
+	return string(title)
 }
 
 // NeedsOfficial reports whether the dossier is incomplete without a document. Many meetings do without the other kinds.

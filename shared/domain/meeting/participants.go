@@ -95,7 +95,7 @@ func (d *decision) setParticipant(c SetParticipant) error {
 	if !exists && len(d.state.People) >= MaxParticipants {
 		return newRefusal(TooMany, "participants")
 	}
-	if p.StandInFor != "" && !d.state.People[p.StandInFor].canBeRepresentedBy(p.Person) {
+	if p.StandInFor != "" && (p.StandInFor == p.Person || !d.state.MayBeRepresented(p.StandInFor, d.actor.Roster)) {
 		return newRefusal(Invalid, "stand_in_for")
 	}
 	if p.Chairman && d.state.firstByPrecedence(func(q Participant) bool { return q.Chairman && q.Person != p.Person }) != "" {
@@ -112,10 +112,6 @@ func (d *decision) setParticipant(c SetParticipant) error {
 	}
 	d.emit("", ParticipantSet{p})
 	return nil
-}
-
-func (p Participant) canBeRepresentedBy(standIn PersonID) bool {
-	return p.Person != "" && p.Person != standIn && p.ExpectsRSVP()
 }
 
 func (d *decision) removeParticipant(who PersonID) error {

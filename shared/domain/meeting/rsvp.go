@@ -94,6 +94,12 @@ func (s State) MayRSVP(who PersonID) bool {
 	return ok && p.ExpectsRSVP() && s.Phase != Draft && s.Phase != Closed && s.Exists()
 }
 
+// MayBeRepresented reports whether an invitee may send a stand-in. A deputy of a council may not.
+func (s State) MayBeRepresented(who PersonID, room roster.State) bool {
+	p, ok := s.People[who]
+	return ok && p.ExpectsRSVP() && (!p.Member || !room.Org.Bodies[s.Body].IsCouncil)
+}
+
 // PendingRSVPs returns the sorted IDs of the invitees who have not responded.
 func (s State) PendingRSVPs() []PersonID {
 	var out []PersonID
@@ -139,7 +145,7 @@ func (d *decision) giveRSVP(c GiveRSVP, isSecretary bool) error {
 		return newRefusal(NotAllowed, c.Kind())
 	case !ok:
 		return newRefusal(NotFound, "person")
-	case !p.ExpectsRSVP():
+	case !p.ExpectsRSVP(), c.Reply == SendsSubstitute && !d.state.MayBeRepresented(c.Person, d.actor.Roster):
 		return newRefusal(NotAllowed, "person")
 	case d.state.Phase == Draft:
 		return newRefusal(BadState, string(Draft))

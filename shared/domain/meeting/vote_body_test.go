@@ -226,3 +226,14 @@ func TestAnonymousWrittenAnswersNeedAQuorum(t *testing.T) { // [Q2]
 		}
 	}
 }
+
+func TestOnlyMembersOfACouncilCannotSendAStandIn(t *testing.T) { // [C17]
+	reply := meeting.GiveRSVP{Person: member, Reply: meeting.SendsSubstitute, Name: "Phạm Thị Chi"}
+	account := meeting.SetParticipant{Participant: meeting.Participant{Person: "chi", Name: "Phạm Thị Chi", StandInFor: member}}
+	newSessionOf(t, "committee").accept(reply, account)
+	council := newSessionOf(t, "council")
+	council.refuse(meeting.NotAllowed, reply)
+	council.refuse(meeting.Invalid, account)
+	reply.Person = guest
+	council.accept(reply)
+}

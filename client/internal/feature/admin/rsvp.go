@@ -20,6 +20,8 @@ type InviteeResponseRow struct {
 	// StandInName is the name of the participant who attends instead of the invitee, or "" if that person has no
 	// account yet.
 	StandInName string
+	// MustAttendInPerson means that the invitee may not send a stand-in.
+	MustAttendInPerson bool
 }
 
 // InvitationResponsesView summarises the responses to a meeting's invitation. Rows are sorted by precedence.
@@ -48,7 +50,7 @@ func (c meetingContext) invitationResponses() InvitationResponsesView {
 		if by := row.Answer.By; by != "" && by != p.Person {
 			row.RecordedByName = c.PersonName(by)
 		}
-		row.StandInName = standIns[p.Person].Name
+		row.StandInName, row.MustAttendInPerson = standIns[p.Person].Name, !c.State.MayBeRepresented(p.Person, c.View.Roster)
 		switch row.Answer.Reply {
 		case meeting.Coming:
 			out.AttendingCount++

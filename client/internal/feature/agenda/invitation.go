@@ -13,6 +13,8 @@ type InvitationStatus struct {
 	Answer meeting.RSVP
 	// Reminded means that the person has not responded and the secretaries have sent them a reminder.
 	Reminded bool
+	// MustAttendInPerson means that the person may not send a stand-in.
+	MustAttendInPerson bool
 }
 
 // AnswerInvitation records whether a person will attend. If answer.Person is empty, the answer is for the signed-in
@@ -28,6 +30,7 @@ func (c MeetingContext) invitation() InvitationStatus {
 	if c.State.Phase == meeting.Adjourned && (c.State.Starts.Before(c.Now) || c.State.Rescheduled.At.IsZero()) && out.Answer.Reply == "" {
 		out.CanAnswer = false // the invitation was for the sitting that has ended
 	}
+	out.MustAttendInPerson = out.CanAnswer && !c.State.MayBeRepresented(c.Me, c.View.Roster)
 	out.Reminded = out.NeedsAnswer() && c.State.RemindedAt.After(c.State.Rescheduled.At)
 	return out
 }

@@ -32,6 +32,8 @@ type Attendee struct {
 	// InvitationResponse is the person's reply to the meeting invitation. Only secretaries see the reason given in the
 	// reply.
 	InvitationResponse meeting.RSVP
+	// CanBeExcused means that a reason for absence can be recorded for this person.
+	CanBeExcused bool
 
 	mayComeLate bool
 }
@@ -155,7 +157,7 @@ var invitees = memo.New("invitees", func(c inviteesInput) []Attendee {
 	var members, others []Attendee
 	for _, p := range c.Participants() {
 		row := Attendee{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, IsGuest: p.HasRole(meeting.Guest),
-			InvitationResponse: c.State.InvitationAnswerOf(p.Person), mayComeLate: p.IsGuest()}
+			InvitationResponse: c.State.InvitationAnswerOf(p.Person), CanBeExcused: p.ExpectsRSVP(), mayComeLate: p.IsGuest()}
 		if !c.ShowsReasons {
 			row.InvitationResponse.Reason = ""
 		}

@@ -105,6 +105,9 @@ func (v *Page) deskStep() pane.Step {
 	case m.Phase == meeting.Draft || m.Phase == meeting.Closed:
 		return v.desk.NextStep()
 	case agenda.IsSittingInProgress(m.Phase):
+		if vote := v.desk.NextStep(); vote.Run != nil && nextStep(m) != stepChair {
+			return vote
+		}
 		return v.proceedingsStep("desk.step_record", "")
 	default:
 		step := v.desk.NextStep()

@@ -20,7 +20,7 @@ func (a *Area) OpenInvitationReply(meetingID string) {
 	column := widget.Column(theme.Gap, widget.NewText(i18n.T("rsvp.title"), widget.StyleHeading), widget.NewText(m.Title, widget.StyleBody),
 		widget.NewText(i18n.Join("\n", scheduleText(m), invitationHelp(m)), widget.StyleSecondary))
 	dialog := widget.NewDialog(widget.NewScroll(widget.WithPadding(4, 4, column)), 680)
-	buttons := a.buildReplyButtons(meetingID, func() { widget.IgnoreSecondTap(); dialog.Hide() })
+	buttons := a.buildReplyButtons(meetingID, m.Invitation, func() { widget.IgnoreSecondTap(); dialog.Hide() })
 	if a.Shell.IsCompact() {
 		column.Add(widget.Column(8, buttons...))
 	} else {
@@ -30,7 +30,7 @@ func (a *Area) OpenInvitationReply(meetingID string) {
 }
 
 // buildReplyButtons returns a button for each reply, and one to give none.
-func (a *Area) buildReplyButtons(meetingID string, closeDialog func()) []fyne.CanvasObject {
+func (a *Area) buildReplyButtons(meetingID string, invitation agenda.InvitationStatus, closeDialog func()) []fyne.CanvasObject {
 	button := func(reply meeting.RSVPReply, kind widget.ButtonKind) fyne.CanvasObject {
 		label, _ := display.InvitationReplyLabel(reply)
 		return widget.NewButton(label, kind, func() {
@@ -41,9 +41,12 @@ func (a *Area) buildReplyButtons(meetingID string, closeDialog func()) []fyne.Ca
 			}
 		}).IgnoringSecondTap()
 	}
-	return []fyne.CanvasObject{widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, closeDialog).IgnoringSecondTap(),
-		button(meeting.Absent, widget.ButtonTinted), button(meeting.SendsSubstitute, widget.ButtonTinted),
-		button(meeting.Coming, widget.ButtonFilled)}
+	out := []fyne.CanvasObject{widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, closeDialog).IgnoringSecondTap(),
+		button(meeting.Absent, widget.ButtonTinted)}
+	if !invitation.MustAttendInPerson {
+		out = append(out, button(meeting.SendsSubstitute, widget.ButtonTinted))
+	}
+	return append(out, button(meeting.Coming, widget.ButtonFilled))
 }
 
 // invitationHelp returns the earlier date, if any, and the user's reply or why one is needed now.
@@ -86,14 +89,11 @@ func (a *Area) openAbsenceForm(meetingID string, reply meeting.RSVPReply) {
 	field := func(key string) *input.TextField { return input.NewTextField(i18n.T(key), "") }
 	name, position, reason := field("rsvp.stand_in_name"), field("rsvp.stand_in_position"), field("rsvp.reason")
 	draft := pane.NewDraft(a.Shell.Drafts, "answer/"+meetingID+"/"+string(reply), name, position, reason)
-	required, commonReasons := reason, widget.NewWrappingRow(8)
+	required := reason
 	var objects []fyne.CanvasObject
 	if reply == meeting.SendsSubstitute {
 		required, objects = name, []fyne.CanvasObject{name, position, widget.NewText(i18n.T("rsvp.stand_in_help"), widget.StyleSecondary)}
 		reason.SetLabel(i18n.T("rsvp.reason_if_any"))
-	}
-	for _, key := range []string{"rsvp.away", "rsvp.other_meeting", "rsvp.ill", "rsvp.private"} {
-		commonReasons.Add(widget.NewButton(i18n.T(key), widget.ButtonTinted, func() { reason.SetText(i18n.T(key)) }))
 	}
 	submit := func() bool {
 		if required.Text() == "" {
@@ -110,5 +110,5 @@ func (a *Area) openAbsenceForm(meetingID string, reply meeting.RSVPReply) {
 	}
 	title, _ := display.InvitationReplyLabel(reply)
 	a.Shell.ShowForm(shell.FormDialog{Title: title, SubmitLabel: i18n.T("common.send"), Submit: submit,
-		Objects: append(objects, reason, commonReasons)})
+		Objects: append(objects, reason, display.AbsenceReasonButtons(reason.SetText))})
 }

@@ -1,11 +1,15 @@
 package agendascreen
 
 import (
+	"slices"
 	"testing"
+
+	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/shared/domain/meeting"
 )
@@ -145,5 +149,20 @@ func TestLockClosesTheReplyForm(t *testing.T) {
 	s.Fake.CurrentSignInStage = device.StageLocked
 	if s.Update(); s.DialogFields() != nil {
 		t.Error("the form is shown over the lock screen")
+	}
+}
+
+func TestDeputyIsNotOfferedAStandIn(t *testing.T) {
+	f := fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true, MustAttendInPerson: true})
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	areaUnderTest(s).OpenInvitationReply("n")
+	var labels []string
+	for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
+		if b, ok := o.(*widget.Button); ok {
+			labels = append(labels, b.Label())
+		}
+	}
+	if want := []string{i18n.T("common.close"), i18n.T("rsvp.absent"), i18n.T("rsvp.coming")}; !slices.Equal(labels, want) {
+		t.Errorf("buttons = %q, want %q", labels, want)
 	}
 }

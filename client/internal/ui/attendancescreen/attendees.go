@@ -7,9 +7,11 @@ import (
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
@@ -94,7 +96,16 @@ func (v *rollCallPage) attendeeRow(r rollcall.Attendee) table.Row {
 		for _, p := range presenceOptions {
 			presence.Options = append(presence.Options, i18n.T(p.key))
 		}
-		presence.OnChoose = func(i int) { v.record(presenceOptions[i].as, r.ID) }
+		if r.Presence == attendance.Absent && r.CanBeExcused {
+			presence.Options = append(presence.Options, i18n.T("attendance.give_reason"))
+		}
+		presence.OnChoose = func(i int) {
+			if i < len(presenceOptions) {
+				v.record(presenceOptions[i].as, r.ID)
+			} else {
+				v.askForReason(r)
+			}
+		}
 	}
 	if v.isCompact {
 		column = 1
@@ -141,6 +152,24 @@ func remarkCell(r rollcall.Attendee) table.Cell {
 
 func (v *rollCallPage) record(presence attendance.Presence, people ...meeting.PersonID) {
 	v.Shell.ShowCommandResult(v.RollCall.RecordPresence(v.meetingID, people, presence))
+}
+
+// askForReason records why a person is absent, as their reply to the invitation. A stand-in who was named stays.
+func (v *rollCallPage) askForReason(r rollcall.Attendee) {
+	reason := input.NewTextField(i18n.T("rsvp.reason"), "")
+	reason.SetText(r.InvitationResponse.Reason)
+	v.Shell.ShowForm(shell.FormDialog{Title: i18n.Join(": ", i18n.T("attendance.absent"), r.Name), SubmitLabel: i18n.T("common.save"),
+		Objects: []fyne.CanvasObject{reason, display.AbsenceReasonButtons(reason.SetText)}, Submit: func() bool {
+			reply := meeting.GiveRSVP{Person: r.ID, Reply: meeting.Absent, Reason: reason.Text()}
+			if was := r.InvitationResponse; was.Reply == meeting.SendsSubstitute {
+				reply.Reply, reply.Name, reply.Position = was.Reply, was.Name, was.Position
+			}
+			err := v.Commands.Submit(v.meetingID, reply)
+			if err != nil {
+				reason.SetError(i18n.ErrorMessage(err))
+			}
+			return err == nil
+		}})
 }
 
 // selectionFooter returns the buttons that record one presence for all selected people, or nil if none is selected.

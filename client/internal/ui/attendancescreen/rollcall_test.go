@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -151,4 +152,20 @@ func TestSearchHintFollowsTheLanguage(t *testing.T) {
 	if slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(e uitest.Element) bool { return e.Text == old }) {
 		t.Error("the hint is still in Vietnamese")
 	}
+}
+
+func TestReasonForAnAbsenceKeepsTheStandIn(t *testing.T) {
+	f := screentest.FakeWithAttendance(true)
+	absent := &f.AttendanceView.Rows[3]
+	absent.CanBeExcused, absent.InvitationResponse = true, meeting.RSVP{Reply: meeting.SendsSubstitute, Name: "Vũ Văn Hải"}
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.OpenAgenda("m")
+	s.Tap(i18n.T("agenda.people"))
+	s.Tap(i18n.T("attendance.title"))
+	f.RecordedCommands = nil
+	for _, label := range []string{absent.Name, i18n.T("attendance.give_reason"), i18n.T("rsvp.away"), i18n.T("common.save")} {
+		s.Tap(label)
+	}
+	s.ExpectCommands(devicetest.Call(devicetest.Submitted{Meeting: "m",
+		Command: meeting.GiveRSVP{Person: absent.ID, Reply: meeting.SendsSubstitute, Name: "Vũ Văn Hải", Reason: i18n.T("rsvp.away")}}))
 }

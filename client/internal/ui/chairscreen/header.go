@@ -51,14 +51,15 @@ func (s *Screen) refreshHeader() {
 // attendanceChip is green with a quorum, and opens the attendance list.
 func (s *Screen) attendanceChip() bar.Item {
 	q, icon, kind := s.view.Quorum, icons.Users, widget.ChipPositive
-	if s.view.Phase == meeting.Published {
-		q = s.view.OpeningQuorum // which counts the chair
+	labelKey := "chair.present"
+	if s.view.Phase == meeting.Published && s.view.OpeningQuorum.Present > q.Present {
+		q, labelKey = s.view.OpeningQuorum, "chair.present_with_chair" // who is not on the roll call yet
 	}
 	if !q.IsMet() {
 		icon, kind = icons.TriangleAlert, widget.ChipNegative
 	}
 	open := func() { s.links.OpenAttendance(s.meetingID) }
-	full := widget.NewIconButton(icon, i18n.T("chair.present", q.Present, q.Members), open).AsChip(kind)
+	full := widget.NewIconButton(icon, i18n.T(labelKey, q.Present, q.Members), open).AsChip(kind)
 	short := widget.NewIconButton(icon, fmt.Sprint(q.Present, "/", q.Members), open).AsChip(kind)
 	return bar.Item{full, short, full.IconOnly().AsChip(kind)}
 }

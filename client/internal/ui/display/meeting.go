@@ -128,3 +128,12 @@ func SpeakerTime(s agenda.SpeechClock, now time.Time) (string, widget.ChipKind) 
 func FollowSpeech(chip *widget.Chip, s agenda.SpeechClock) {
 	clock.Follow(chip, s.Since, func(now time.Time) { chip.Set(SpeakerTime(s, now)) })
 }
+
+// AbsenceReasonButtons returns a row of the common reasons for an absence. A tap passes the text to choose.
+func AbsenceReasonButtons(choose func(reason string)) fyne.CanvasObject {
+	row := widget.NewWrappingRow(8)
+	for _, key := range []string{"rsvp.away", "rsvp.other_meeting", "rsvp.ill", "rsvp.private"} {
+		row.Add(widget.NewButton(i18n.T(key), widget.ButtonTinted, func() { choose(i18n.T(key)) }))
+	}
+	return row
+}

@@ -75,7 +75,7 @@ type MeetingDesk interface {
 	UndoRedoHandler
 	// Tabs returns the tabs for the agenda, the participants and the invitation.
 	Tabs() (agenda, people, invitation pane.Tab)
-	// NextStep returns the next step before the sitting, or the zero value.
+	// NextStep returns the next step before or during the sitting, or the zero value.
 	NextStep() pane.Step
 	// Menu returns the rare actions on the meeting.
 	Menu() []widget.MenuItem

@@ -77,6 +77,19 @@ func (d *SecretaryPanel) Refresh(meetingID string, item agenda.ItemRow) bool {
 	return d.component.RebuildIfChanged(append(model, d.view.Total, item.ID, item.CanReadDocuments, d.view.CanPrepareVote, device.ErrorCode(d.lastErr)), func() fyne.CanvasObject { return d.build(rows) })
 }
 
+// NextStep leads to the vote that is being taken on the running item, or is zero if there is none.
+func (d *SecretaryPanel) NextStep(meetingID string) pane.Step {
+	for _, r := range d.chairPanel.actions.ItemVotes(meetingID, "").Votes {
+		if r.State != meeting.Prepared && r.State != meeting.Announced && !r.State.IsVoid() {
+			return pane.Step{Label: i18n.T("vote.desk.follow"), Run: func() {
+				d.chairPanel.meetingID = meetingID
+				d.openVotePage(r)
+			}}
+		}
+	}
+	return pane.Step{}
+}
+
 func (d *SecretaryPanel) showCommandResult(err error) {
 	d.lastErr = err
 	d.Refresh(d.meetingID, d.item)

@@ -172,3 +172,15 @@ func TestRepeatVoteShowsNewVote(t *testing.T) {
 		t.Error("a refusal is not told")
 	}
 }
+
+func TestSecretaryIsLedToTheRunningVote(t *testing.T) {
+	o := &fakeVotePanelActions{view: votesView(preparedVoteRow(), announcedVoteRow())}
+	d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
+	if step := d.NextStep("m"); step.Run != nil {
+		t.Fatalf("without a running vote, the next step is %q", step.Label)
+	}
+	o.view = votesView(openVoteRow())
+	if d.NextStep("m").Run(); d.stack.Depth() != 1 || !showsText(canvas, openVoteRow().Question) {
+		t.Error("the step did not open the vote's page")
+	}
+}

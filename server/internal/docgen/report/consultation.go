@@ -150,7 +150,7 @@ func (s MeetingData) choiceLabel(v meeting.Voting, b poll.Ballot) string {
 
 func (s MeetingData) consultedMembersTable() decree30.Table {
 	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Họ và tên", Width: 40},
-		{Title: "Chức vụ", Width: 38}, {Title: "Nhận phiếu lúc", Width: 36}, {Title: "Ghi chú", Width: 40}}}
+		{Title: "Chức vụ", Width: 38}, {Title: "Trả lời lúc", Width: 36}, {Title: "Ghi chú", Width: 40}}}
 	for n, m := range s.Meeting.Consultation.Members {
 		received := "Không có phiếu được tính"
 		if len(m.Answer.Ballots) > 0 {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -28,8 +29,23 @@ func (s MeetingData) VoteProtocol(item meeting.ItemID, vote meeting.VoteID) (dec
 	out := s.VoteDocuments(item, voting, voting.Result, voting.Digest).protocol()
 	out.Author = s.Room
 	s.Item = item
+	if voting.Cause == meeting.ClosedByManualTally {
+		out.Body = append(out.Body, tellerSignatures(recorded.VoteSettings[vote].Tellers)...)
+	}
 	out.Left, out.Right = s.minutesSignatures(recorded.VoteSettings[vote].Secretary, recorded.VoteSettings[vote].Chair)
 	return s.issue(official.VoteProtocol, out, voting.Closed), nil
+}
+
+// tellerSignatures returns the table in which the tellers confirm figures that they counted by hand.
+func tellerSignatures(tellers []record.Person) []decree30.Block {
+	if len(tellers) == 0 {
+		return nil
+	}
+	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Họ và tên", Width: 80}, {Title: "Ký tên", Width: 70}}}
+	for n, p := range tellers {
+		table.Rows = append(table.Rows, []string{strconv.Itoa(n + 1), p.Name, ""})
+	}
+	return []decree30.Block{decree30.Heading{Text: "Xác nhận của Ban kiểm phiếu", Level: 2}, table}
 }
 
 // protocol returns the protocol without its letterhead and signatures.

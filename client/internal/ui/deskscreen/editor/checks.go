@@ -19,6 +19,12 @@ import (
 // NextStep implements shell.MeetingDesk.
 func (ed *Editor) NextStep() pane.Step {
 	v := ed.Meeting.View
+	if agenda.IsSittingInProgress(v.Phase) {
+		if votes, ok := ed.options.Votes.(stepProvider); ok {
+			return votes.NextStep(ed.Meeting.ID)
+		}
+		return pane.Step{}
+	}
 	lacks := func(key string) bool {
 		return slices.ContainsFunc(v.PublishProblems, func(p admin.PublishProblem) bool { return p.MessageKey == key })
 	}

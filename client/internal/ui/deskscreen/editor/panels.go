@@ -34,6 +34,20 @@ func (j joinedPanels) Refresh(meetingID string, item agenda.ItemRow) (rebuilt bo
 	return rebuilt
 }
 
+// stepProvider is a panel that knows the secretary's next step during a sitting.
+type stepProvider interface {
+	NextStep(meetingID string) pane.Step
+}
+
+func (j joinedPanels) NextStep(meetingID string) pane.Step {
+	for _, p := range j {
+		if p, ok := p.(stepProvider); ok {
+			return p.NextStep(meetingID)
+		}
+	}
+	return pane.Step{}
+}
+
 func (j joinedPanels) Close() {
 	for _, p := range j {
 		p.Close()

@@ -144,11 +144,14 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 			return pane.FormLayout(i18n.T("rsvp.list"), h.Back, nil, objects...)
 		}
 		note := func(a meeting.GiveRSVP) { _ = pp.recordReplyForPerson(row, a) } // recordReplyForPerson shows the error
-		actions := []fyne.CanvasObject{form.NewControlLabel(i18n.T("rsvp.note_down")), widget.NewWrappingRow(theme.Gap,
+		replies := widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(i18n.T("rsvp.coming"), widget.ButtonTinted, func() { note(meeting.GiveRSVP{Reply: meeting.Coming}) }).WithIcon(icons.Check),
-			widget.NewButton(i18n.T("rsvp.absent"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.Absent) }).WithIcon(icons.X),
-			widget.NewButton(i18n.T("rsvp.stand_in"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.SendsSubstitute) }).WithIcon(icons.Users))}
-		return pane.WideLayout(i18n.T("rsvp.list"), h.Back, pane.FooterWithNotices(nil, notices...), append(objects, actions...)...)
+			widget.NewButton(i18n.T("rsvp.absent"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.Absent) }).WithIcon(icons.X))
+		if !row.MustAttendInPerson {
+			replies.Add(widget.NewButton(i18n.T("rsvp.stand_in"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.SendsSubstitute) }).WithIcon(icons.Users))
+		}
+		objects = append(objects, form.NewControlLabel(i18n.T("rsvp.note_down")), replies)
+		return pane.WideLayout(i18n.T("rsvp.list"), h.Back, pane.FooterWithNotices(nil, notices...), objects...)
 	})
 }
 
