@@ -206,6 +206,10 @@ linters: $(GOLANGCI)
 vuln: build-packages $(GOVULNCHECK) ## check dependencies for known vulnerabilities (offline with VULNDB)
 	@packaging/vuln.sh '$(GOVULNCHECK)' '$(VULNDB)'
 
+.PHONY: bench-all
+bench-all: ## run every benchmark, and write the outputs to bin/benchmarks (about two hours; needs an idle machine)
+	@packaging/bench-all.sh '$(BIN)/benchmarks'
+
 .PHONY: bench
 bench: load-program ## load test with up to 1,000 clients, compared with limits and other programs
 	$(BIN)/phonghop-load -programs $(BIN) -out $(BIN)/bench $(LOAD)
@@ -236,7 +240,7 @@ load-program: server-program
 .PHONY: microbench
 microbench: build-packages ## run the Go benchmarks of single packages
 	@$(DEBIAN) bench
-	$(PATCHED) test -run '^$$' -bench '$(BENCH)' -benchmem -benchtime $(BENCHTIME) -timeout 60m -p 1 \
+	$(PATCHED) test -run '^$$' -bench '$(BENCH)' -benchmem -benchtime $(BENCHTIME) -timeout 60m -p 1 $(TESTFLAGS) \
 		$$($(PATCHED) list ./... | packaging/filter-packages.sh Benchmark)
 
 .PHONY: compare
