@@ -2,6 +2,7 @@ package text
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
@@ -101,7 +102,13 @@ func splitToneMark(r rune) (letter rune, tone int) {
 	return r, tone
 }
 
-// SortPeople sorts by precedence (smaller first), then by NameSortKey, then by the exact name and ID.
+// ComparePrecedence compares two ranks in the order of precedence. The smaller comes first, except that 0 means no rank
+// and comes last.
+func ComparePrecedence(a, b int) int {
+	return cmp.Compare(cmp.Or(a, math.MaxInt), cmp.Or(b, math.MaxInt))
+}
+
+// SortPeople sorts by ComparePrecedence, then by NameSortKey, then by the exact name and ID.
 func SortPeople[T any](people []T, sortFields func(T) (precedence int, name, id string)) {
 	type keyed struct {
 		one      T
@@ -114,7 +121,7 @@ func SortPeople[T any](people []T, sortFields func(T) (precedence int, name, id 
 		list[i] = keyed{one, order, NameSortKey(name), name + "\x00" + id}
 	}
 	slices.SortStableFunc(list, func(a, b keyed) int {
-		return cmp.Or(cmp.Compare(a.order, b.order), strings.Compare(a.key, b.key), strings.Compare(a.raw, b.raw))
+		return cmp.Or(ComparePrecedence(a.order, b.order), strings.Compare(a.key, b.key), strings.Compare(a.raw, b.raw))
 	})
 	for i, k := range list {
 		people[i] = k.one

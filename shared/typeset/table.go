@@ -21,9 +21,10 @@ type Table struct {
 	Size         float64 // font size; 0 means 12
 	PlainHeader  bool    // no shading in the header
 	MinRowHeight float64 // leaves room for handwriting
+	KeepTogether bool    // do not break the table, unless it is taller than half a page
 }
 
-const cellPad = 1.1
+const cellPad, spaceBelowTable = 1.1, 4
 
 // tableWriter writes a table row by row.
 type tableWriter struct {
@@ -52,13 +53,16 @@ func (d *Doc) startTable(t Table) *tableWriter {
 // DrawTable draws a whole table and a small space below it.
 func (d *Doc) DrawTable(t Table, rows []Row) {
 	s := d.startTable(t)
+	if t.KeepTogether && s.writeUnbroken(rows) {
+		return
+	}
 	for _, r := range rows {
 		s.writeRow(r)
 	}
 	if len(rows) == 0 {
 		s.ensureSpace(0) // an empty table still gets its header
 	}
-	d.AddVerticalSpace(4)
+	d.AddVerticalSpace(spaceBelowTable)
 }
 
 func (s *tableWriter) headerHeight() float64 {
@@ -123,16 +127,7 @@ func (s *tableWriter) ensureSpace(height float64) {
 // writeRow writes one table row. If the row does not fit on the current page, it starts a new page and repeats the
 // table header first.
 func (s *tableWriter) writeRow(r Row) {
-	if len(r.Cells) != len(s.widths) {
-		s.d.fail("a row has %d cells, the table %d columns", len(r.Cells), len(s.widths))
-		return
-	}
-	cells := make([][][]word, len(s.widths))
-	height := s.t.MinRowHeight
-	for i, text := range r.Cells {
-		cells[i] = s.wrap(text, r.Style, s.widths[i])
-		height = max(height, float64(len(cells[i]))*LineHeight(s.t.Size)+2*cellPad)
-	}
+	cells, height := s.layOutRow(r)
 	if !s.fitsOnPage(height) {
 		s.splitRow(cells)
 		return
@@ -146,6 +141,41 @@ func (s *tableWriter) writeRow(r Row) {
 		s.ensureSpace(height)
 		s.drawRow(cells, height)
 	})
+}
+
+// layOutRow returns the lines of each cell, and the row's height.
+func (s *tableWriter) layOutRow(r Row) (cells [][][]word, height float64) {
+	if len(r.Cells) != len(s.widths) {
+		s.d.fail("a row has %d cells, the table %d columns", len(r.Cells), len(s.widths))
+		return nil, 0
+	}
+	cells, height = make([][][]word, len(s.widths)), s.t.MinRowHeight
+	for i, text := range r.Cells {
+		cells[i] = s.wrap(text, r.Style, s.widths[i])
+		height = max(height, float64(len(cells[i]))*LineHeight(s.t.Size)+2*cellPad)
+	}
+	return cells, height
+}
+
+// writeUnbroken writes the table as one block, and reports false if it is too tall for that.
+func (s *tableWriter) writeUnbroken(rows []Row) bool {
+	total := s.headerHeight() + spaceBelowTable
+	for _, r := range rows {
+		_, height := s.layOutRow(r)
+		total += height
+	}
+	if !s.fitsOnPage(2 * total) {
+		return false
+	}
+	s.d.deferBlock(total, func() {
+		s.d.EnsureSpace(total)
+		s.drawHead()
+		for _, r := range rows {
+			s.drawRow(s.layOutRow(r))
+		}
+		s.d.y += spaceBelowTable
+	})
+	return true
 }
 
 // fitsOnPage reports whether a row of this height fits below the header on an empty page.

@@ -3,6 +3,7 @@ package typeset
 import (
 	"bytes"
 	"io"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -154,6 +155,20 @@ func TestOnlyAWordWiderThanItsColumnIsSplit(t *testing.T) {
 	} {
 		if got := strings.Join(d.WrapText(Sanitize(text), "", 12, 27.8), "|") + "|"; got != want {
 			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
+func TestShortTableIsKeptTogether(t *testing.T) {
+	table := Table{Columns: []Column{{Title: "Ký tên", Width: 1}}, MinRowHeight: 13, KeepTogether: true}
+	for y := 200.0; y < 277; y += 3 {
+		d := New(Options{})
+		d.NewPage()
+		d.y = y
+		first := d.pdf.PageNo()
+		d.DrawTable(table, slices.Repeat([]Row{{Cells: []string{"Lê Văn D."}}}, 3))
+		if d.Pages() > first && d.y < d.opt.Margins[0]+3*table.MinRowHeight {
+			t.Errorf("from %.0f mm on, the next page has only %.0f mm of the table", y, d.y-d.opt.Margins[0])
 		}
 	}
 }

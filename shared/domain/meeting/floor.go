@@ -406,7 +406,9 @@ func (s State) maySpeak(who PersonID, id ItemID) bool {
 func (d *decision) speakerComparator(by floor.QueueOrder) func(a, b PersonID) int {
 	switch by {
 	case floor.ByPrecedence:
-		return func(a, b PersonID) int { return cmp.Compare(d.state.People[a].Order, d.state.People[b].Order) }
+		return func(a, b PersonID) int {
+			return text.ComparePrecedence(d.state.People[a].Order, d.state.People[b].Order)
+		}
 	case floor.ByLeastSpoken:
 		spoken := d.state.SpeakingStats(d.now)
 		return func(a, b PersonID) int { return cmp.Compare(spoken[a].Times, spoken[b].Times) }

@@ -132,7 +132,8 @@ func TestElectionKeepsItsWinnersOverRounds(t *testing.T) { // [Q19] [Q20]
 func TestDraftIsAdoptedInTheVersionVotedOn(t *testing.T) { // [Q21]
 	s := matterScript{newOpenMeeting(t), t}
 	adoption := draftPlan(meeting.Adoption)
-	adoption.About.Version, adoption.About.Page = 1, 2
+	adoption.Question, adoption.About.Version, adoption.About.Page = "Thông qua kế hoạch đầu tư công", 1, 2
+	s.accept(meeting.RetitleDocument{Item: "alpha", Document: "annex", Title: "Dự thảo nghị quyết"})
 	open, remove := meeting.OpenVote{Item: "alpha", Vote: "adopt"}, meeting.RemoveDocument{Item: "alpha", Document: "annex"}
 	s.accept(prepareOnAlpha("adopt", adoption), prepareOnAlpha("amend", draftPlan(meeting.Amendment)), prepareOnAlpha("late", draftPlan(meeting.Amendment)))
 	s.refuse(meeting.DocumentInVote, remove)
@@ -155,6 +156,9 @@ func TestDraftIsAdoptedInTheVersionVotedOn(t *testing.T) { // [Q21]
 	doc, _ := s.state.Contents["alpha"].Document("annex")
 	if v, _ := s.state.Contents["alpha"].VersionOfRecord(doc); v.Hash != fakeHash("d") || m.Text.Version != 4 || m.ID != "amend" {
 		t.Errorf("the version of record is %+v, and the matter %+v", v, m)
+	}
+	if got := s.state.OfficialSubject(s.state.OfficialRefOfVote(official.Resolution, "alpha", m.ID), official.Version{}); got != adoption.Question {
+		t.Errorf("the resolution's subject = %q", got)
 	}
 }
 
@@ -192,5 +196,18 @@ func TestInvalidPaperBallotsHaveNoMarks(t *testing.T) { // [Q12]
 	s.accept(count(2, 1, 0), meeting.AnnounceVote{Item: "alpha", Vote: "v"})
 	if r := s.voteByID("v").Result; r.Cast != 1 || r.InvalidBallots != 2 || r.NotVoted != 0 || r.Base != 3 || r.Verdict != poll.Failed {
 		t.Errorf("one valid and two invalid ballots give %+v", r)
+	}
+}
+
+func TestBallotsIssuedLieBetweenThoseCastAndThePeoplePresent(t *testing.T) { // [Q12]
+	s := matterScript{newOpenMeeting(t), t}
+	enter := func(issued int) meeting.Command {
+		return meeting.EnterManualTally{Item: "alpha", Vote: "v", Tally: poll.ManualTally{Counts: []int{2, 0}, Cast: 2, Issued: issued, Chairman: -1}}
+	}
+	s.accept(prepareOnAlpha("v", electionPlan(1, "AB")))
+	s.refuse(meeting.Invalid, enter(1), enter(99), enter(-1))
+	s.accept(enter(3), meeting.AnnounceVote{Item: "alpha", Vote: "v"})
+	if got := s.voteByID("v").Result.IssuedBallots; got != 3 {
+		t.Errorf("ballots issued = %d, want 3", got)
 	}
 }

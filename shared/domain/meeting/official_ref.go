@@ -131,6 +131,11 @@ func (s State) OfficialSubject(ref OfficialRef, v official.Version) string {
 	item, id, _ := ref.Vote()
 	vote, _ := s.Contents[item].FindVote(id)
 	draft, _, _ := s.AdoptedText(ref)
+	if ref.Type == official.Resolution { // the matter is named after its first vote, which may be an amendment
+		if deciding := s.Contents[item].MatterOf(vote).Deciding; len(deciding) > 0 {
+			vote = deciding[0]
+		}
+	}
 	if ref.Type == official.VoteProtocol && vote.EarlierRounds > 0 { // all rounds have the same question
 		vote.Plan.Question += fmt.Sprintf(" (vòng %d)", vote.EarlierRounds+1)
 	}

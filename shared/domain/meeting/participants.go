@@ -28,7 +28,7 @@ type Participant struct {
 	Honorific roster.Honorific `json:"honorific,omitempty"`
 	Position  string           `json:"position,omitempty"`
 	Unit      string           `json:"unit,omitempty"`
-	// Order is the rank in the order of precedence; lower values come first.
+	// Order is the rank in the order of precedence; lower values come first, and 0 (no rank) last.
 	Order int    `json:"order,omitempty"`
 	Roles []Role `json:"roles,omitempty"`
 	// Member is true if the person is a voting member of the committee that holds the meeting.
@@ -211,7 +211,7 @@ func (s State) firstByPrecedence(match func(Participant) bool) PersonID {
 		if !match(p) {
 			continue
 		}
-		if best.Person == "" || p.Order < best.Order || (p.Order == best.Order && p.Person < best.Person) {
+		if best.Person == "" || cmp.Or(text.ComparePrecedence(p.Order, best.Order), cmp.Compare(p.Person, best.Person)) < 0 {
 			best = p
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"phonghop/shared/domain/official"
+	"phonghop/shared/text"
 )
 
 // Vacancy is a role that the minutes of a closed meeting need, and that none of their readers has. A secretary fills it
@@ -31,7 +32,7 @@ func (s State) Vacancies(removed map[PersonID]bool) (out []Vacancy) {
 			}
 		}
 		slices.SortFunc(readers, func(a, b Participant) int {
-			return cmp.Or(cmp.Compare(a.Order, b.Order), cmp.Compare(a.Person, b.Person))
+			return cmp.Or(text.ComparePrecedence(a.Order, b.Order), cmp.Compare(a.Person, b.Person))
 		})
 		candidates := slices.DeleteFunc(slices.Clone(readers), func(p Participant) bool { return p.HasRole(Secretary) })
 		if len(candidates) == 0 {

@@ -28,7 +28,9 @@ type ManualTally struct {
 	Grades [][]int `json:"grades,omitempty"`
 	// Cast is the number of ballots, including blank and spoilt ones.
 	Cast int `json:"cast"`
-	// Invalid is how many of these ballots are spoilt.
+	// Issued is the number of paper ballots that were handed out, or 0 if that was not recorded.
+	Issued int `json:"issued,omitempty"`
+	// Invalid is how many of the ballots cast are spoilt.
 	Invalid int `json:"invalid,omitempty"`
 	// Chairman is the option that the Chairman voted for, needed to break a tie, or -1 if unknown.
 	Chairman int `json:"chairman"`
@@ -39,6 +41,9 @@ type ManualTally struct {
 func (f ManualTally) Check(p Poll, roll VoterRoll) (invalidField string) {
 	if f.Cast < 0 || f.Cast > roll.CountVotersPresent() {
 		return "cast"
+	}
+	if f.Issued != 0 && (f.Issued < f.Cast || f.Issued > roll.CountVotersPresent()) {
+		return "issued"
 	}
 	if f.Invalid < 0 || f.Invalid > f.Cast {
 		return "invalid"
@@ -157,6 +162,7 @@ type Result struct {
 	NotVoted       int `json:"not_voted"`                 // voters who were present but did not vote
 	Absent         int `json:"absent"`                    // absent voters
 	InvalidBallots int `json:"invalid_ballots,omitempty"` // invalid ballots, which are not counted
+	IssuedBallots  int `json:"issued_ballots,omitempty"`  // see ManualTally.Issued
 
 	For     int            `json:"for,omitempty"`
 	Against int            `json:"against,omitempty"`
@@ -184,8 +190,8 @@ func (r Result) Equal(q Result) bool {
 		return a.Count == b.Count && slices.Equal(a.Grades, b.Grades) && a.Reached == b.Reached && a.Won == b.Won && a.Tied == b.Tied && a.Mark == b.Mark
 	})
 	same = same && slices.Equal(r.SilentConsent, q.SilentConsent)
-	numbers := func(r Result) [15]int {
-		return [15]int{r.Members, r.Present, r.Voters, r.NonMembers, r.Cast, r.NotVoted, r.Absent, r.InvalidBallots,
+	numbers := func(r Result) [16]int {
+		return [16]int{r.Members, r.Present, r.Voters, r.NonMembers, r.Cast, r.NotVoted, r.Absent, r.InvalidBallots, r.IssuedBallots,
 			r.For, r.Against, r.Neutral, r.Base, r.Needed, r.Quorum, len(r.Options)}
 	}
 	return same && r.Rule.Equal(q.Rule) && numbers(r) == numbers(q) && r.Verdict == q.Verdict && r.Reason == q.Reason && r.NeedsConfirmation == q.NeedsConfirmation
@@ -230,7 +236,7 @@ func Tally(p Poll, roll VoterRoll, votes Votes) Result {
 	r.NotVoted = max(0, r.Voters-r.Cast-r.Absent)
 	r.computeThresholds(roll)
 	if f := votes.Manual; f != nil { // spoilt papers count in the base of ballots cast
-		r.Cast, r.InvalidBallots = r.Cast-f.Invalid, f.Invalid
+		r.Cast, r.InvalidBallots, r.IssuedBallots = r.Cast-f.Invalid, f.Invalid, f.Issued
 	}
 	r.decide(p, roll, votes)
 	if roll.InWriting {

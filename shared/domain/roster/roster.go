@@ -51,7 +51,7 @@ type Person struct {
 	// for a position.
 	Position string `json:"position,omitempty"`
 	Unit     string `json:"unit,omitempty"`
-	// Order is the rank in the order of precedence; lower values come first.
+	// Order is the rank in the order of precedence; lower values come first, and 0 (no rank) last.
 	Order int `json:"order,omitempty"`
 	// Admin is true if the person holds the role Administrator. If Roles is empty, it stands for all roles.
 	Admin bool `json:"admin,omitempty"`

@@ -73,7 +73,7 @@ type PersonRow struct {
 	IsAdmin bool
 	// Roles is roster.Person.Roles. Read it with Has.
 	Roles roster.RoleList
-	// Precedence is the rank in the order of precedence; lower values come first.
+	// Precedence is the rank in the order of precedence; lower values come first, and 0 (no rank) last.
 	Precedence int
 }
 

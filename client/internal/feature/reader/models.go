@@ -53,6 +53,8 @@ type View struct {
 	Waiting agenda.WaitingForChair
 	// CurrentItem is the running item, or "".
 	CurrentItem meeting.ItemID
+	// ItemMovedOnTo is the number of the running item if it has no presented page, and the open document belongs to a finished one.
+	ItemMovedOnTo string
 	// UserPresentedInCurrentItem means that the user has presented in the running item.
 	UserPresentedInCurrentItem bool
 	HasNewerVersion            bool

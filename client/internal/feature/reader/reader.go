@@ -31,6 +31,9 @@ func readerView(v session.View, meetingID string, f PresenterFollowState, device
 	}
 	pos := f.Position()
 	out.ItemRow = c.BuildItemRow(pos.Item)
+	if s := c.State; s.Phase == meeting.Open && s.Current != "" && s.Items[pos.Item].State == meeting.Done && f.PresentedPosition().IsZero() {
+		out.ItemMovedOnTo = s.ItemNumber(s.Current)
+	}
 	out.IsInPresentedDocument = pos.Item == f.PresentedPosition().Item && pos.Place.Document == f.PresentedPosition().Place.Document && pos.Place.Version == f.PresentedPosition().Place.Version
 	out.CanPresentCurrentPage = pos.Item == c.State.Current && c.WouldCommandChangeState(meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
 	if part, ok := v.Viewports[protocol.ItemStream(meetingID, string(pos.Item))]; ok && out.IsFollowingPresenter && part.Page == pos.Place {

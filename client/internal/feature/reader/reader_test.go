@@ -29,3 +29,22 @@ func TestReaderViewCountsPresenterRequests(t *testing.T) {
 		t.Error("the requester is shown the request as if they could answer it")
 	}
 }
+
+func TestReaderTellsOfARunningItemWithoutDocuments(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 3)
+	m.AddItem("2", 0)
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	var follow PresenterFollowState
+	for _, step := range []struct {
+		item meeting.ItemID
+		want string
+	}{{"1", ""}, {"2", "2"}} {
+		m.MustExecute("tuong", meeting.SetItemState{Item: step.item, To: meeting.Running})
+		follow = follow.Update(m.View("ngan").Meetings["m"])
+		if r := readerView(m.View("ngan"), "m", follow, agendatest.CommandTime); r.ItemMovedOnTo != step.want || r.Position.Item != "1" {
+			t.Errorf("in item %s: ItemMovedOnTo = %q at %+v", step.item, r.ItemMovedOnTo, r.Position)
+		}
+	}
+}

@@ -13,6 +13,7 @@ import (
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 // maxRecentAssignees limits the list of suggested assignees.
@@ -76,7 +77,7 @@ func chairsUserMayAssignFor(v session.View) (out []device.PersonRow) {
 		}
 	}
 	slices.SortFunc(out, func(a, b device.PersonRow) int {
-		return cmp.Or(cmp.Compare(a.Precedence, b.Precedence), strings.Compare(string(a.ID), string(b.ID)))
+		return cmp.Or(text.ComparePrecedence(a.Precedence, b.Precedence), strings.Compare(string(a.ID), string(b.ID)))
 	})
 	return out
 }

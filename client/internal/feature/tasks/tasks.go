@@ -3,6 +3,7 @@
 package tasks
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -234,33 +235,50 @@ type TaskDraft struct {
 // SuggestConclusionTasks extracts task drafts from the text of an item's conclusion, skipping those already assigned.
 // The assigner is the presiding chair.
 func (svc *Service) SuggestConclusionTasks(meetingID string, item meeting.ItemID) []TaskDraft {
+	drafts, _ := svc.matchConclusionTasks(meetingID, item)
+	return drafts
+}
+
+// HasUnassignedTasks reports whether an item's conclusion gives more tasks than were assigned from it. A task whose wording
+// was changed counts as assigned.
+func (svc *Service) HasUnassignedTasks(meetingID string, item meeting.ItemID) bool {
+	drafts, reworded := svc.matchConclusionTasks(meetingID, item)
+	return len(drafts) > reworded
+}
+
+// matchConclusionTasks returns the sentences of a conclusion that match no task, and how many of the item's tasks match no sentence.
+func (svc *Service) matchConclusionTasks(meetingID string, item meeting.ItemID) (drafts []TaskDraft, unmatchedTasks int) {
 	v := svc.device.SessionView()
 	m := v.Meetings[meetingID]
 	conclusion, number := m.Contents[item].Conclusion()
 	in := proposalInput{conclusion.Text, svc.today(), v.Roster.People, m.Items[item]}
 	proposed := proposals.Get(v.Memo, meetingID+"/"+string(item), in)
 	if len(proposed) == 0 {
-		return nil
+		return nil, 0
 	}
 	assigner := presidingChair(m)
 	if assigner == v.Me.ID {
 		assigner = ""
 	}
-	assigned := v.Tasks.All()
+	all := v.Tasks.All()
 	others, _ := svc.MeetingTasks(meetingID)
 	for _, r := range others {
-		assigned = append(assigned, r.Task)
+		all = append(all, r.Task)
 	}
-	var out []TaskDraft
-	for _, p := range proposed {
-		given := slices.ContainsFunc(assigned, func(x task.Task) bool {
-			return x.Source.Meeting == meetingID && x.Source.Item == item && strings.TrimSuffix(x.Description, ".") == strings.TrimSuffix(p.Description, ".")
-		})
-		if !given {
-			out = append(out, TaskDraft{Description: p.Description, DueDate: p.Due, Assignee: p.Assignee, Helpers: slices.Clone(p.Helpers), Assigner: assigner, Source: task.Source{Meeting: meetingID, Item: item, Conclusion: number}})
+	assigned := map[task.ID]string{}
+	for _, x := range all {
+		if x.Source.Meeting == meetingID && x.Source.Item == item {
+			assigned[x.ID] = strings.TrimSuffix(x.Description, ".")
 		}
 	}
-	return out
+	texts := slices.Collect(maps.Values(assigned))
+	for _, p := range proposed {
+		if !slices.Contains(texts, strings.TrimSuffix(p.Description, ".")) {
+			drafts = append(drafts, TaskDraft{Description: p.Description, DueDate: p.Due, Assignee: p.Assignee, Helpers: slices.Clone(p.Helpers),
+				Assigner: assigner, Source: task.Source{Meeting: meetingID, Item: item, Conclusion: number}})
+		}
+	}
+	return drafts, max(0, len(assigned)-(len(proposed)-len(drafts)))
 }
 
 type proposalInput struct {

@@ -113,6 +113,14 @@ func TestSuggestConclusionTasks(t *testing.T) {
 	if left := New(devicetest.New(t, v, agendatest.CommandTime), nil).SuggestConclusionTasks("m", "1"); len(left) != 1 || left[0].Assignee != "nv" {
 		t.Errorf("after the first was given: %+v", left)
 	}
+	if !New(devicetest.New(t, v, agendatest.CommandTime), nil).HasUnassignedTasks("m", "1") {
+		t.Error("the second task counts as assigned")
+	}
+	v.Tasks = task.Apply(v.Tasks, task.Event{By: "van", At: agendatest.CommandTime, Body: task.Assigned{Ref: task.Ref{Task: "u"},
+		Description: "Soạn công văn", Source: all[1].Source, Assigner: task.Party{Person: "tuong"}, Assignee: task.Party{Person: "nv"}}})
+	if New(devicetest.New(t, v, agendatest.CommandTime), nil).HasUnassignedTasks("m", "1") {
+		t.Error("a task in other words does not count as assigned")
+	}
 }
 
 func TestRestrictedConclusionSuggestsOnlyPeopleWhoMaySeeIt(t *testing.T) {

@@ -62,7 +62,7 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 // tallyFromResult converts a vote result back to a manual tally. If the Chairman's vote was recorded to break a tie,
 // the tally includes that vote, and the user need not enter it again.
 func tallyFromResult(p poll.Poll, r poll.Result) *poll.ManualTally {
-	f := poll.ManualTally{Cast: r.Cast + r.InvalidBallots, Invalid: r.InvalidBallots, Chairman: -1}
+	f := poll.ManualTally{Cast: r.Cast + r.InvalidBallots, Issued: r.IssuedBallots, Invalid: r.InvalidBallots, Chairman: -1}
 	for _, o := range r.Options {
 		if p.Method == poll.Grade {
 			f.Grades = append(f.Grades, o.Grades)

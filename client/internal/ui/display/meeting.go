@@ -137,3 +137,12 @@ func AbsenceReasonButtons(choose func(reason string)) fyne.CanvasObject {
 	}
 	return row
 }
+
+// PresentedTitle returns the title of the presented document, cut to maxRunes, and marked as old if a newer version exists.
+func PresentedTitle(presenting agenda.PresentationView, maxRunes int) string {
+	title := Truncate(presenting.DocumentTitle, maxRunes)
+	if presenting.HasNewerVersion {
+		return i18n.T("presenter.old_version", title)
+	}
+	return title
+}

@@ -221,6 +221,8 @@ func (r *Page) buildPageMessage(low bool) fyne.CanvasObject {
 	case r.readerView.IsAwayFromPresentedPage && !(over && low):
 		return r.buildBackToPresenterButton()
 	case over, r.textLayer.actionBar() != nil:
+	case r.readerView.ItemMovedOnTo != "" && !r.IsConsole() && !r.isIndependent():
+		return notice(i18n.T("reader.moved_on", r.readerView.ItemMovedOnTo), i18n.T("agenda.title"), r.leaveReader)
 	case r.readerView.HasNewerVersion && !r.isIndependent():
 		return r.newVersionBanner()
 	case r.readerView.ReadingAheadForbidden && r.readerView.LastAllowedPage > 0 && r.canShowLockBanner():
@@ -243,7 +245,7 @@ func (r *Page) buildBackToPresenterButton() fyne.CanvasObject {
 	long, short := r.backToPresenterLabels()
 	labels := []string{long, short}
 	if at := r.readerView.Presenting; !r.readerView.IsInPresentedDocument {
-		labels = []string{i18n.T("reader.back_to_document", presentedTitle(at), at.Position.Place.Page), long, short}
+		labels = []string{i18n.T("reader.back_to_document", display.PresentedTitle(at, maxBarTitleRunes), at.Position.Place.Page), long, short}
 	}
 	var back *widget.Button
 	for _, label := range labels {
@@ -277,15 +279,6 @@ func (r *Page) backToPresenterLabels() (long, short string) {
 	return i18n.T("reader.back_to_other"), i18n.T("reader.back_to_other_short")
 }
 
-// presentedTitle returns the title of the presented document, marked as old if a newer version exists.
-func presentedTitle(presenting agenda.PresentationView) string {
-	title := display.Truncate(presenting.DocumentTitle, maxBarTitleRunes)
-	if presenting.HasNewerVersion {
-		return i18n.T("presenter.old_version", title)
-	}
-	return title
-}
-
 // presenterStatusText tells the presenter what the audience currently sees.
 func presenterStatusText(v reader.View) string {
 	at := v.Presenting
@@ -297,7 +290,7 @@ func presenterStatusText(v reader.View) string {
 	case v.CanTurnPageForAll:
 		return i18n.T("presenter.you")
 	}
-	return i18n.T("presenter.you_apart", presentedTitle(at), at.Position.Place.Page)
+	return i18n.T("presenter.you_apart", display.PresentedTitle(at, maxBarTitleRunes), at.Position.Place.Page)
 }
 
 // withPanel shows the open panel beside the page, or instead of it in a narrow window.

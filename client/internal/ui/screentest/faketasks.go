@@ -117,6 +117,8 @@ func (f *Fake) SuggestConclusionTasks(string, meeting.ItemID) []tasks.TaskDraft 
 	return f.SuggestedDrafts
 }
 
+func (f *Fake) HasUnassignedTasks(string, meeting.ItemID) bool { return len(f.SuggestedDrafts) > 0 }
+
 func (f *Fake) NewConclusionTask(id string, item meeting.ItemID) tasks.TaskDraft {
 	return tasks.TaskDraft{Assigner: "khoi", Source: task.Source{Meeting: id, Item: item, Conclusion: 2}}
 }

@@ -2,7 +2,6 @@
 package taskscreen
 
 import (
-	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -35,15 +34,13 @@ func (a *Area) ConclusionSection(meetingID string, item meeting.ItemID, revision
 	return display.Section{Model: set, Draw: func() []fyne.CanvasObject { return a.conclusionTaskCards(set) }}
 }
 
-// LacksTasks reports whether an item's conclusion gives tasks, none of which is assigned yet, and the user may assign them.
+// LacksTasks reports whether an item's conclusion gives tasks that are not assigned yet, and the user may assign them.
 func (a *Area) LacksTasks(meetingID string, item meeting.ItemID) bool {
-	isOfItem := func(r tasks.TaskRow) bool { return r.Source.Meeting == meetingID && r.Source.Item == item }
-	b := a.Tasks.Board()
-	if !a.Assign.CanAssignTasks() || slices.ContainsFunc(b.AssignedByUser, isOfItem) || slices.ContainsFunc(b.AssignedToUser, isOfItem) {
+	if !a.Assign.CanAssignTasks() {
 		return false
 	}
-	others, isComplete := a.Tasks.MeetingTasks(meetingID)
-	return isComplete && !slices.ContainsFunc(others, isOfItem) && len(a.Assign.SuggestConclusionTasks(meetingID, item)) > 0
+	_, isLoaded := a.Tasks.MeetingTasks(meetingID)
+	return isLoaded && a.Assign.HasUnassignedTasks(meetingID, item)
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
@@ -91,6 +88,7 @@ type AssignService interface {
 	ParseTaskSentence(sentence string, source task.Source) (assignee meeting.PersonID, helpers []meeting.PersonID, dueDate string)
 	NewConclusionTask(meetingID string, item meeting.ItemID) tasks.TaskDraft
 	SuggestConclusionTasks(meetingID string, item meeting.ItemID) []tasks.TaskDraft
+	HasUnassignedTasks(meetingID string, item meeting.ItemID) bool
 	AssignTask(draft tasks.TaskDraft) (id task.ID, err error)
 	SubtaskAssignOptions(parent task.ID) tasks.AssignOptions
 	NewSubtask(parent task.ID) tasks.TaskDraft

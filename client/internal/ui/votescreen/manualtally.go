@@ -29,6 +29,7 @@ type manualTallyForm struct {
 	grades                 []gradeCountFields // replaces counts for the method Grade
 	ballotsCastField       *input.TextField   // nil if every hand counts for one of the options
 	invalidField           *input.TextField   // nil if ballotsCastField is
+	issuedField            *input.TextField   // nil unless the vote is secret; it may stay empty
 	reasonField            *input.TextField   // nil unless this is a correction
 	sumText                *widget.Text
 	chairmanVoteComponent  *pane.Component
@@ -57,7 +58,7 @@ func (c *ChairPanel) openTallyForm(vote agenda.VoteRef) {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(view.Question, widget.StyleCardTitle), widget.NewText(i18n.T("vote.figures.there", view.PresentCount), widget.StyleSecondary)}
 	if view.Method == poll.Grade {
-		objects = append(append(objects, f.ballotsCastField, f.invalidField), f.layOutGradeFields()...)
+		objects = slices.Concat(objects, f.ballotFields(), f.layOutGradeFields())
 	} else {
 		counts := make([]fyne.CanvasObject, len(f.countFields))
 		for i, field := range f.countFields {
@@ -65,7 +66,7 @@ func (c *ChairPanel) openTallyForm(vote agenda.VoteRef) {
 		}
 		objects = append(objects, pane.EqualColumnsOrStack(theme.Gap, 180, counts...))
 		if f.ballotsCastField != nil {
-			objects = append(objects, f.ballotsCastField, f.invalidField)
+			objects = append(objects, f.ballotFields()...)
 		} else {
 			objects = append(objects, f.sumText)
 		}
@@ -85,12 +86,21 @@ func (c *ChairPanel) openTallyForm(vote agenda.VoteRef) {
 	c.stack.Push(page)
 }
 
+// ballotFields returns the fields that count whole paper ballots.
+func (f *manualTallyForm) ballotFields() []fyne.CanvasObject {
+	out := []fyne.CanvasObject{f.ballotsCastField, f.invalidField}
+	if f.issuedField != nil {
+		out = append(out, f.issuedField)
+	}
+	return out
+}
+
 func (f *manualTallyForm) allFields() (out []*input.TextField) {
 	out = append(out, f.countFields...)
 	for _, row := range f.grades {
 		out = append(out, row.fields...)
 	}
-	for _, field := range []*input.TextField{f.ballotsCastField, f.invalidField, f.reasonField} {
+	for _, field := range []*input.TextField{f.ballotsCastField, f.invalidField, f.issuedField, f.reasonField} {
 		if field != nil {
 			out = append(out, field)
 		}
@@ -136,6 +146,11 @@ func (f *manualTallyForm) createFields() {
 		f.ballotsCastField = f.newCountField(i18n.T("vote.paper.cast"), before.Cast)
 		f.ballotsCastField.SetHelp(i18n.T("vote.figures.cast_help"))
 		f.invalidField = f.newCountField(i18n.T("vote.paper.invalid"), before.Invalid)
+	}
+	if f.view.Mode == poll.Secret {
+		if f.issuedField = f.newCountField(i18n.T("vote.paper.issued"), before.Issued); before.Issued == 0 {
+			f.issuedField.SetText("")
+		}
 	}
 	if f.view.IsCorrection {
 		f.reasonField = input.NewTextArea(i18n.T("vote.figures.reason"), i18n.T("vote.figures.reason_hint"), 2)
@@ -231,6 +246,12 @@ func (f *manualTallyForm) readTally() (out poll.ManualTally, invalidField *input
 		out.Cast = n
 		if out.Invalid, ok = parseCount(f.invalidField); !ok && f.invalidField.Text() != "" || out.Invalid > n {
 			return refuse(f.invalidField, "vote.figures.range", n)
+		}
+	}
+	if f.issuedField != nil && f.issuedField.Text() != "" {
+		n, ok := parseCount(f.issuedField)
+		if out.Issued = n; !ok || n < out.Cast || n > there {
+			return refuse(f.issuedField, "vote.figures.issued_range", out.Cast, there)
 		}
 	}
 	if f.view.Method == poll.Grade {

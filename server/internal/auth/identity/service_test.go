@@ -252,7 +252,7 @@ func TestImportIsIdempotentAndReusesUnits(t *testing.T) { // [G23]
 		f.must(f.linkAccount(id, ""))
 	}
 	state := f.config.Roster.State()
-	added := state.SortedPeople()[4:]
+	added := state.SortedPeople()[:2] // the fixture's people have no rank
 	if len(added) != 2 || len(state.Org.Units) != 2 || len(state.Org.Positions) != 2 || added[1].Unit != "Phòng Kinh tế" || added[0].HasAnyRole() {
 		t.Fatalf("added %+v to %+v", added, state.Org)
 	}

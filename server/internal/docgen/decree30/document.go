@@ -87,7 +87,12 @@ type Heading struct {
 type Table struct {
 	Columns []Column
 	Rows    [][]string // as many cells as columns
+	// IsForSigning makes the rows tall enough for a handwritten signature, and keeps a short table on one page.
+	IsForSigning bool
 }
+
+// signingRowHeight is the minimum height of a row that is signed, in millimetres.
+const signingRowHeight = 13
 
 // Column is a column of a table.
 type Column struct {

@@ -187,7 +187,9 @@ func (t Table) write(b *strings.Builder, keepLastRow bool) {
 	b.WriteString(`</w:tblGrid>`)
 	t.row(b, widths, titles, true, true)
 	for i, cells := range t.Rows {
-		t.row(b, widths, cells, false, keepLastRow && i == len(t.Rows)-1)
+		const maxUnbrokenRows = 8
+		isLast := i == len(t.Rows)-1
+		t.row(b, widths, cells, false, isLast && keepLastRow || !isLast && t.IsForSigning && len(t.Rows) <= maxUnbrokenRows)
 	}
 	b.WriteString(`</w:tbl><w:p><w:pPr>` + keepNextXML(keepLastRow) + `<w:spacing w:line="200" w:lineRule="exact"/></w:pPr></w:p>`)
 }
@@ -196,6 +198,8 @@ func (t Table) row(b *strings.Builder, widths []float64, cells []string, head, k
 	b.WriteString(`<w:tr><w:trPr><w:cantSplit/>`)
 	if head {
 		b.WriteString(`<w:tblHeader/>`)
+	} else if t.IsForSigning {
+		fmt.Fprintf(b, `<w:trHeight w:val="%d" w:hRule="atLeast"/>`, millimetresToTwips(signingRowHeight))
 	}
 	b.WriteString(`</w:trPr>`)
 	for i, c := range cells {

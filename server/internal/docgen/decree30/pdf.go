@@ -68,6 +68,9 @@ func drawBlock(d *typeset.Doc, b Block) {
 		d.DrawDottedLines(int(b))
 	case Table:
 		t := typeset.Table{Size: tableFontSize, PlainHeader: true}
+		if b.IsForSigning {
+			t.MinRowHeight, t.KeepTogether = signingRowHeight, true
+		}
 		for _, c := range b.Columns {
 			t.Columns = append(t.Columns, typeset.Column{Title: typeset.Sanitize(c.Title), Width: c.Width, Align: map[bool]string{true: "C"}[c.Center]})
 		}

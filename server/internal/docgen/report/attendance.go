@@ -141,7 +141,7 @@ func (a Attendance) Document() decree30.Document {
 	for _, f := range a.introLines() {
 		out.Body = append(out.Body, decree30.Paragraph(f))
 	}
-	list := decree30.Table{Columns: make([]decree30.Column, len(attendanceColumns))}
+	list := decree30.Table{Columns: make([]decree30.Column, len(attendanceColumns)), IsForSigning: !a.data.IsForApproval}
 	for i, width := range []float64{12, 38, 36, 14, 14, 32, 24} {
 		list.Columns[i] = decree30.Column{Title: attendanceColumns[i], Width: width, Center: i == 0 || i == 3 || i == 4}
 	}

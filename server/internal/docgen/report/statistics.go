@@ -260,8 +260,8 @@ func (s Statistics) speechSection() statisticsSection {
 	return out
 }
 
-// voteSummary words the counts of votes, whose noun is what.
-func voteSummary(c protocol.VoteCounts, what string) (out []string) {
+// voteSummary words the counts of votes, whose noun is what. The remark follows them, if there are any.
+func voteSummary(c protocol.VoteCounts, what, remark string) (out []string) {
 	var parts []string
 	for i, n := range []int{c.Passed, c.NotPassed, c.NonBinding} {
 		if n > 0 {
@@ -277,7 +277,7 @@ func voteSummary(c protocol.VoteCounts, what string) (out []string) {
 	if len(out) == 0 {
 		return []string{noFigures(what + " nào đã công bố kết quả")}
 	}
-	out[len(out)-1] += " Vấn đề được đưa ra lại trong cùng một nội dung họp chỉ tính lần cuối; bầu cử tính từng vòng."
+	out[len(out)-1] += remark
 	return out
 }
 
@@ -291,7 +291,8 @@ func (s Statistics) ballotRows(counts func(protocol.PersonFigures) protocol.Ball
 }
 
 func (s Statistics) voteSection() statisticsSection {
-	return statisticsSection{title: "Biểu quyết tại phiên họp", sheet: "Biểu quyết", summary: voteSummary(s.Votes, "cuộc biểu quyết"),
+	const repeats = " Vấn đề được đưa ra lại trong cùng một nội dung họp chỉ tính lần cuối; bầu cử tính từng vòng."
+	return statisticsSection{title: "Biểu quyết tại phiên họp", sheet: "Biểu quyết", summary: voteSummary(s.Votes, "cuộc biểu quyết", repeats),
 		method: "bảng chỉ gồm các cuộc biểu quyết tán thành hoặc không tán thành có ghi tên từng người trên hệ thống. " +
 			"Lựa chọn khác gồm không biểu quyết, phiếu trắng và ý kiến khác. Không gửi phiếu gồm cả trường hợp vắng mặt.",
 		columns: statisticsColumns(personColumnTitles, 17, "Tán thành", "Không tán thành", "Lựa chọn khác", "Không gửi phiếu"),
@@ -299,7 +300,7 @@ func (s Statistics) voteSection() statisticsSection {
 }
 
 func (s Statistics) opinionSection() statisticsSection {
-	return statisticsSection{title: "Lấy ý kiến bằng văn bản", sheet: "Lấy ý kiến", summary: voteSummary(s.Opinions, "vấn đề lấy ý kiến"),
+	return statisticsSection{title: "Lấy ý kiến bằng văn bản", sheet: "Lấy ý kiến", summary: voteSummary(s.Opinions, "vấn đề lấy ý kiến", ""),
 		method:  "mỗi câu hỏi là một vấn đề. Bảng chỉ gồm các câu hỏi đồng ý hoặc không đồng ý có ghi tên từng người trên hệ thống.",
 		columns: statisticsColumns(personColumnTitles, 17, "Đồng ý", "Không đồng ý", "Ý kiến khác", "Không trả lời"),
 		rows:    s.ballotRows(func(p protocol.PersonFigures) protocol.BallotCounts { return p.Opinions })}

@@ -41,7 +41,8 @@ func tellerSignatures(tellers []record.Person) []decree30.Block {
 	if len(tellers) == 0 {
 		return nil
 	}
-	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Họ và tên", Width: 80}, {Title: "Ký tên", Width: 70}}}
+	table := decree30.Table{IsForSigning: true,
+		Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Họ và tên", Width: 80}, {Title: "Ký tên", Width: 70}}}
 	for n, p := range tellers {
 		table.Rows = append(table.Rows, []string{strconv.Itoa(n + 1), p.Name, ""})
 	}
@@ -139,7 +140,11 @@ func (v Vote) resultBlocks() []decree30.Block {
 		table.Columns[1].Title = gradedColumnTitle
 	}
 	if len(grades) == 0 {
-		table.Columns = append(table.Columns, decree30.Column{Title: "Số phiếu", Width: 18, Center: true}, decree30.Column{Title: "Tỷ lệ", Width: 18, Center: true})
+		count := "Số phiếu"
+		if v.isShowOfHands() {
+			count = "Số người"
+		}
+		table.Columns = append(table.Columns, decree30.Column{Title: count, Width: 20, Center: true}, decree30.Column{Title: "Tỷ lệ", Width: 18, Center: true})
 	}
 	for _, g := range grades {
 		table.Columns = append(table.Columns, decree30.Column{Title: v.translatePhrase(g.LabelPhrase()), Width: 24, Center: true})
@@ -165,6 +170,10 @@ func (v Vote) resultBlocks() []decree30.Block {
 	return append(v.ballotCountBlocks(), table)
 }
 
+func (v Vote) isShowOfHands() bool {
+	return v.Voting.Cause == meeting.ClosedByManualTally && v.Voting.Plan.Poll.Mode != poll.Secret
+}
+
 // ballotCountBlocks counts the ballots, and the voters who cast none.
 func (v Vote) ballotCountBlocks() []decree30.Block {
 	r, plan := v.Result, v.Voting.Plan
@@ -172,7 +181,14 @@ func (v Vote) ballotCountBlocks() []decree30.Block {
 	if plan.Kind == meeting.Election && plan.Poll.Method != poll.Approve {
 		lines = append(lines, fmt.Sprintf("Số người cần bầu: %d.", max(1, r.Rule.Seats)))
 	}
-	lines = append(lines, fmt.Sprintf("Số phiếu thu được: %d.", r.Cast+r.InvalidBallots))
+	if r.IssuedBallots > 0 {
+		lines = append(lines, fmt.Sprintf("Số phiếu phát ra: %d.", r.IssuedBallots))
+	}
+	if v.isShowOfHands() {
+		lines = append(lines, fmt.Sprintf("Số người tham gia biểu quyết: %d.", r.Cast+r.InvalidBallots))
+	} else {
+		lines = append(lines, fmt.Sprintf("Số phiếu thu được: %d.", r.Cast+r.InvalidBallots))
+	}
 	if r.InvalidBallots > 0 || plan.Poll.Mode == poll.Secret {
 		lines = append(lines, fmt.Sprintf("Số phiếu hợp lệ: %d. Số phiếu không hợp lệ: %d.", r.Cast, r.InvalidBallots))
 	}

@@ -6,6 +6,7 @@ import (
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/text"
 )
 
 // rollRemarks returns the sentences that explain who was counted in a vote with the result r: recusals, stand-ins, and
@@ -29,7 +30,7 @@ func (s MeetingData) rollRemarks(roll poll.VoterRoll, r poll.Result, people map[
 		silent = append(silent, people[who])
 	}
 	if len(silent) > 0 {
-		slices.SortStableFunc(silent, func(a, b record.Person) int { return a.Order - b.Order })
+		slices.SortStableFunc(silent, func(a, b record.Person) int { return text.ComparePrecedence(a.Order, b.Order) })
 		out = append(out, "Không trả lời trong thời hạn, được coi là đồng ý theo quy chế: "+s.joinPeople(silent, "; ")+".")
 	}
 	return out

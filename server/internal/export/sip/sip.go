@@ -74,7 +74,8 @@ func newID() string { return "uuid-" + strings.ToUpper(uuid.NewString()) }
 // Add stores the bytes that write produces as the next document, and reports whether they declare themselves as PDF/A.
 func (w *Writer) Add(d Document, write func(io.Writer) error) (isPDFA bool, err error) {
 	id, folder := strings.TrimPrefix(newID(), "uuid-"), w.id+"/"+representationPath
-	stored, pdfa := storedDocument{Document: d}, &textFinder{text: []byte("http://www.aiim.org/pdfa/ns/id/")}
+	// ISO 19005 prescribes this prefix. The namespace alone is no sign: TCPDF describes it in every file.
+	stored, pdfa := storedDocument{Document: d}, &textFinder{text: []byte("pdfaid:part")}
 	if stored.data, err = w.zip.Add(folder+"data/"+id+".pdf", func(out io.Writer) error { return write(io.MultiWriter(out, pdfa)) }); err != nil {
 		return false, err
 	}

@@ -72,9 +72,9 @@ func (up *Pages) openBody(id org.BodyID) *page {
 		b := v.Room.Org.Bodies[id]
 		rank := func(m org.Membership) int {
 			if m.EndedBefore(v.Me.Today) {
-				return roster.MaxOrder + 1
+				return roster.MaxOrder + 2
 			}
-			return v.Room.People[m.Person].Order
+			return cmp.Or(v.Room.People[m.Person].Order, roster.MaxOrder+1)
 		}
 		members := slices.SortedStableFunc(slices.Values(b.Members), func(a, b org.Membership) int { return cmp.Compare(rank(a), rank(b)) })
 		rows := make([]table.Row, len(members))
