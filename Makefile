@@ -207,7 +207,7 @@ vuln: build-packages $(GOVULNCHECK) ## check dependencies for known vulnerabilit
 	@packaging/vuln.sh '$(GOVULNCHECK)' '$(VULNDB)'
 
 .PHONY: bench-all
-bench-all: ## run every benchmark, and write the outputs to bin/benchmarks (about two hours; needs an idle machine)
+bench-all: ## run every benchmark, and write the outputs to bin/benchmarks (about 90 minutes; needs an idle machine)
 	@packaging/bench-all.sh '$(BIN)/benchmarks'
 
 .PHONY: bench

@@ -27,6 +27,7 @@ run() {
 # These two compare medians, so they need several rounds.
 paired='AuditOverhead|StalledClient'
 
+run browser browser # without it, the benchmarks of a visit are skipped
 run server bench
 run cluster bench-cluster
 run office bench-office

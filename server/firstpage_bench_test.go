@@ -45,8 +45,7 @@ func BenchmarkFirstPage(b *testing.B) {
 			b.Fatal(status, err)
 		}
 		mustSubmitCommand(b, secretary, fmt.Sprintf("d%d", n), meeting.AttachDocument{Item: "i", Document: meeting.DocumentID(fmt.Sprintf("d%d", n)), Title: "T", Hash: up.Hash, Name: up.Name})
-		for !strings.Contains(<-events, up.Hash) {
-		}
+		waitForMessage(b, events, up.Hash)
 		path := "/v1/meetings/m/items/i/documents/" + up.Hash + "/pages/1?width=1600"
 		if status, err := other.send("GET", path, "application/json", nil, nil); status != http.StatusOK {
 			b.Fatal(status, err)
@@ -65,6 +64,16 @@ func BenchmarkFirstPage(b *testing.B) {
 	b.ReportMetric(float64(all[len(all)/2].Milliseconds()), "first-page-p50-ms")
 	b.ReportMetric(float64(bare[len(bare)/2].Milliseconds()), "bare-upload-p50-ms")
 	b.ReportMetric(all[len(all)/2].Seconds()/bare[len(bare)/2].Seconds(), "first-page/bare-upload")
+}
+
+func waitForMessage(b *testing.B, messages <-chan string, text string) {
+	b.Helper()
+	for m := range messages {
+		if strings.Contains(m, text) {
+			return
+		}
+	}
+	b.Fatal("the socket was closed")
 }
 
 func mustSubmitCommand(b testing.TB, client *apiClient, id string, c meeting.Command) {
@@ -104,11 +113,12 @@ func subscribe(b *testing.B, p *process, client *apiClient, stream string) <-cha
 	}
 	_ = resp.Body.Close()
 	b.Cleanup(func() { _ = ws.Close() })
-	if err := ws.WriteJSON(protocol.Message{Type: protocol.TypeHello, Version: 1, ClientID: "other", StreamPositions: []protocol.Position{{Stream: stream}}}); err != nil {
+	if err := ws.WriteJSON(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: "other", StreamPositions: []protocol.Position{{Stream: stream}}}); err != nil {
 		b.Fatal(err)
 	}
 	out := make(chan string, 1000)
 	go func() {
+		defer close(out)
 		for {
 			_, data, err := ws.ReadMessage()
 			if err != nil {

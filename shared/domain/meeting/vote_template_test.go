@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -36,6 +37,7 @@ func BenchmarkVoteWith1000Members(b *testing.B) {
 	for i := range 1000 {
 		p := meeting.Participant{Person: meeting.PersonID(fmt.Sprintf("m%04d", i)), Name: "Đại biểu", Member: true}
 		w.mustDo(b, secretary, meeting.SetParticipant{Participant: p})
+		w.mustDo(b, p.Person, meeting.RecordPresence{As: attendance.Present})
 	}
 	w.mustDo(b, chair, meeting.OpenVote{Item: "alpha", Vote: liveResultsVoteID})
 	for b.Loop() {

@@ -39,14 +39,8 @@ type ManualTally struct {
 // Check validates the manual tally against its own totals, the poll and the voter roll. It returns the name of the
 // first invalid field, or "" if all fields are valid.
 func (f ManualTally) Check(p Poll, roll VoterRoll) (invalidField string) {
-	if f.Cast < 0 || f.Cast > roll.CountVotersPresent() {
-		return "cast"
-	}
-	if f.Issued != 0 && (f.Issued < f.Cast || f.Issued > roll.CountVotersPresent()) {
-		return "issued"
-	}
-	if f.Invalid < 0 || f.Invalid > f.Cast {
-		return "invalid"
+	if field := f.checkBallots(roll.CountVotersPresent()); field != "" {
+		return field
 	}
 	f.Cast -= f.Invalid // only valid ballots have marks
 	if p.Method == Grade {
@@ -66,6 +60,19 @@ func (f ManualTally) Check(p Poll, roll VoterRoll) (invalidField string) {
 	isChairmanKnown := p.Mode != Secret && roll.MayVote(roll.Chairman)
 	if f.Chairman < -1 || f.Chairman >= len(p.Options) || f.Chairman >= 0 && (!isChairmanKnown || f.Counts[f.Chairman] == 0) {
 		return "chairman"
+	}
+	return ""
+}
+
+// checkBallots checks the numbers of whole ballots against each other and the number of voters present.
+func (f ManualTally) checkBallots(present int) (invalidField string) {
+	switch {
+	case f.Cast < 0 || f.Cast > present:
+		return "cast"
+	case f.Issued != 0 && (f.Issued < f.Cast || f.Issued > present):
+		return "issued"
+	case f.Invalid < 0 || f.Invalid > f.Cast:
+		return "invalid"
 	}
 	return ""
 }

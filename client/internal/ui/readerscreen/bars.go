@@ -221,7 +221,7 @@ func (r *Page) buildPageMessage(low bool) fyne.CanvasObject {
 	case r.readerView.IsAwayFromPresentedPage && !(over && low):
 		return r.buildBackToPresenterButton()
 	case over, r.textLayer.actionBar() != nil:
-	case r.readerView.ItemMovedOnTo != "" && !r.IsConsole() && !r.isIndependent():
+	case r.isLeftBehind():
 		return notice(i18n.T("reader.moved_on", r.readerView.ItemMovedOnTo), i18n.T("agenda.title"), r.leaveReader)
 	case r.readerView.HasNewerVersion && !r.isIndependent():
 		return r.newVersionBanner()
@@ -235,6 +235,10 @@ func (r *Page) buildPageMessage(low bool) fyne.CanvasObject {
 		return widget.NewButton(label, widget.ButtonTinted, r.openNextDocument).WithIcon(icons.ChevronRight)
 	}
 	return nil
+}
+
+func (r *Page) isLeftBehind() bool {
+	return r.readerView.ItemMovedOnTo != "" && !r.IsConsole() && !r.isIndependent()
 }
 
 // buildBackToPresenterButton builds the row with the button that returns to the presented page. The button has the

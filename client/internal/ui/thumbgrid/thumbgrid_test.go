@@ -9,7 +9,9 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/uitest"
 )
 
 func openReaderWithLongDocument(t *testing.T, pages int) (*screentest.Harness, *Grid) {
@@ -137,8 +139,7 @@ func TestThumbnailsMarkAnnotatedPages(t *testing.T) {
 
 // BenchmarkThumbs scrolls through 1,000 thumbnails, a third of a row at a time.
 func BenchmarkThumbs(b *testing.B) {
-	app := test.NewApp()
-	b.Cleanup(app.Quit)
+	uitest.App(theme.Options{})
 	b.Cleanup(mainthread.ReplaceRunner(func(func()) {}))
 	doc := &screentest.FakeDocument{PageCount: 1000}
 	g := New(doc, 1, func(int) {})

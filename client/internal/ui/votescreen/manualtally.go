@@ -227,6 +227,31 @@ func (f *manualTallyForm) buildChairmanVoteChoice() fyne.CanvasObject {
 	})
 }
 
+// readBallots reads the fields of ballotFields, if the form has them. It returns the first invalid one, with its error set.
+func (f *manualTallyForm) readBallots(out *poll.ManualTally) (invalidField *input.TextField) {
+	if f.ballotsCastField == nil {
+		return nil
+	}
+	refuse := func(field *input.TextField, key string, args ...any) *input.TextField {
+		field.SetError(i18n.T(key, args...))
+		return field
+	}
+	var ok bool
+	present := f.view.PresentCount
+	if out.Cast, ok = parseCount(f.ballotsCastField); !ok || out.Cast > present {
+		return refuse(f.ballotsCastField, "vote.figures.range", present)
+	}
+	if out.Invalid, ok = parseCount(f.invalidField); !ok && f.invalidField.Text() != "" || out.Invalid > out.Cast {
+		return refuse(f.invalidField, "vote.figures.range", out.Cast)
+	}
+	if f.issuedField != nil && f.issuedField.Text() != "" {
+		if out.Issued, ok = parseCount(f.issuedField); !ok || out.Issued < out.Cast || out.Issued > present {
+			return refuse(f.issuedField, "vote.figures.issued_range", out.Cast, present)
+		}
+	}
+	return nil
+}
+
 // readTally returns the counts, or the first invalid field with its error message set.
 func (f *manualTallyForm) readTally() (out poll.ManualTally, invalidField *input.TextField) {
 	out = poll.ManualTally{Counts: []int{}, Chairman: -1}
@@ -238,21 +263,8 @@ func (f *manualTallyForm) readTally() (out poll.ManualTally, invalidField *input
 		return out, field
 	}
 	sum, there := 0, f.view.PresentCount
-	if f.ballotsCastField != nil {
-		n, ok := parseCount(f.ballotsCastField)
-		if !ok || n > there {
-			return refuse(f.ballotsCastField, "vote.figures.range", there)
-		}
-		out.Cast = n
-		if out.Invalid, ok = parseCount(f.invalidField); !ok && f.invalidField.Text() != "" || out.Invalid > n {
-			return refuse(f.invalidField, "vote.figures.range", n)
-		}
-	}
-	if f.issuedField != nil && f.issuedField.Text() != "" {
-		n, ok := parseCount(f.issuedField)
-		if out.Issued = n; !ok || n < out.Cast || n > there {
-			return refuse(f.issuedField, "vote.figures.issued_range", out.Cast, there)
-		}
+	if field := f.readBallots(&out); field != nil {
+		return out, field
 	}
 	if f.view.Method == poll.Grade {
 		return f.readGrades(out)

@@ -420,19 +420,20 @@ func TestRerendersOnScaleChange(t *testing.T) {
 }
 
 // BenchmarkNextPage measures the time from requesting a cached next page until its image is on the canvas, and until a
-// frame is painted in software (slower than a GPU). The target is 50 ms.
+// frame is painted in software (slower than a GPU). The target is 50 ms. Waiting for the neighbours stays inside the timer,
+// which would otherwise ask for hours of iterations, so the result is ms/turn.
 func BenchmarkNextPage(b *testing.B) {
 	for name, paint := range map[string]bool{"canvas": false, "frame": true} {
 		b.Run(name, func(b *testing.B) {
 			d := newViewFixture(b, &gradientSource{pages: 60, w: 595, h: 842}, fyne.NewSize(1280, 800))
 			d.SetFitMode(FitWidth)
+			var turning time.Duration
 			for b.Loop() {
-				b.StopTimer()
 				if d.Page() == 60 {
 					d.SetPage(1)
 				}
 				d.runUntil("the neighbours are ready", func() bool { return d.isFullyRendered() && d.areAdjacentPagesPrefetched() })
-				b.StartTimer()
+				start := time.Now()
 				d.SetPage(d.Page() + 1)
 				if !d.isFullyRendered() {
 					b.Fatal("the next page is not in the canvas")
@@ -440,7 +441,11 @@ func BenchmarkNextPage(b *testing.B) {
 				if paint {
 					d.window.Canvas().Capture()
 				}
+				turning += time.Since(start)
 			}
+			perTurn := turning.Seconds() * 1000 / float64(b.N)
+			b.ReportMetric(perTurn, "ms/turn")
+			b.ReportMetric(perTurn/50, "of-limit")
 		})
 	}
 }
