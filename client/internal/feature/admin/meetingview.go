@@ -61,7 +61,8 @@ type peopleInput struct {
 var editorPeople = memo.New("editor's people", func(c peopleInput) (out MeetingEditorView) {
 	for _, p := range c.Participants() {
 		_, known := c.View.Roster.People[p.Person]
-		out.People = append(out.People, ParticipantRow{Participant: p, RoleMessageKey: roleMessageKey(p), InRoster: known})
+		out.People = append(out.People, ParticipantRow{Participant: p, RoleMessageKey: roleMessageKey(p), InRoster: known,
+			MustAttendInPerson: p.ExpectsRSVP() && !c.State.MayBeRepresented(p.Person, c.View.Roster)})
 		out.countParticipant(p)
 	}
 	for _, p := range agenda.RosterPeople(c.View) {

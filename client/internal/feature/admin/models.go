@@ -25,6 +25,8 @@ type ParticipantRow struct {
 	RoleMessageKey string
 	// InRoster is false if the person was removed from the room's roster.
 	InRoster bool
+	// MustAttendInPerson means that the person may not send a stand-in.
+	MustAttendInPerson bool
 }
 
 // MeetingEditorView is the view model of the secretary's screen for one meeting.

@@ -39,6 +39,20 @@ func TestParticipants(t *testing.T) {
 	})
 }
 
+func TestDeputyIsNotOfferedToAStandIn(t *testing.T) {
+	view := desktest.DraftMeetingView()
+	view.People[1].MustAttendInPerson = true
+	suite.Run(t, view, func(b harness) {
+		standIn := b.UI.newStandInDropDown(view.People[4])
+		for _, p := range view.People[:2] {
+			standIn.Select(p.Person)
+			if offered := standIn.Field.Selected() >= 0; offered == p.MustAttendInPerson {
+				t.Errorf("%s must attend in person: %v, and is offered: %v", p.Name, p.MustAttendInPerson, offered)
+			}
+		}
+	})
+}
+
 func TestFocusSurvivesRemoteChanges(t *testing.T) {
 	uitest.RequireDesktop(t)
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {

@@ -138,11 +138,11 @@ func (x *participantFields) applyRemoteChanges() {
 	}
 }
 
-// newStandInDropDown offers the people whom a participant can represent: those who must reply to the invitation.
+// newStandInDropDown offers the people whom a participant can represent: invitees who may send a stand-in.
 func (pp *Pages) newStandInDropDown(standIn admin.ParticipantRow) *deskui.PersonDropDown {
 	var people []device.PersonRow
 	for _, p := range pp.meeting.View.People {
-		if p.ExpectsRSVP() && p.Person != standIn.Person {
+		if p.ExpectsRSVP() && !p.MustAttendInPerson && p.Person != standIn.Person {
 			people = append(people, device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit})
 		}
 	}
