@@ -1,6 +1,7 @@
 package protocol
 
 import (
+	"slices"
 	"strconv"
 	"time"
 
@@ -196,8 +197,8 @@ type RegisterEntry struct {
 // OfficialFileName returns the name for a file of a version. It has the meeting's date until the version has its own.
 func OfficialFileName(s meeting.State, v meeting.OfficialVersion) string {
 	file := ReportFile{Kind: string(v.Ref.Type), Number: v.NumberText(), Date: s.Starts}
-	if v.Ref.Item != "" {
-		file.Part = "nội dung " + s.ItemNumber(v.Ref.Item)
+	if v.Ref.Item != "" || v.Number.Serial == 0 {
+		file.Part = OfficialFilePart(s, v.Ref)
 	}
 	if v.Number.Serial > 0 {
 		file.Date = v.Number.Day()
@@ -205,4 +206,21 @@ func OfficialFileName(s meeting.State, v meeting.OfficialVersion) string {
 		file.Part += " bản " + strconv.Itoa(v.Version.Version)
 	}
 	return file.Name("pdf")
+}
+
+// OfficialFilePart returns the ReportFile.Part that distinguishes a document from the meeting's others of its kind, such as
+// "nội dung 3 biểu quyết 2". It is empty for a document about the whole meeting.
+func OfficialFilePart(s meeting.State, ref meeting.OfficialRef) string {
+	item, vote, isAboutVote := ref.Vote()
+	if !isAboutVote {
+		item = ref.Item
+	}
+	if item == "" {
+		return ""
+	}
+	part, votes := "nội dung "+s.ItemNumber(item), s.Contents[item].Votes
+	if at := slices.IndexFunc(votes, func(v meeting.Voting) bool { return v.ID == vote }); at >= 0 && len(votes) > 1 {
+		part += " biểu quyết " + strconv.Itoa(at+1)
+	}
+	return part
 }

@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
 
@@ -19,6 +21,17 @@ func TestReportFileName(t *testing.T) {
 	} {
 		if got := file.Name("pdf"); got != want {
 			t.Errorf("Name() = %q, want %q", got, want)
+		}
+	}
+}
+
+func TestDraftsAboutVotesHaveDistinctNames(t *testing.T) {
+	s := meeting.State{Agenda: []meeting.ItemID{"a", "b"}, Items: map[meeting.ItemID]meeting.AgendaItem{"a": {ID: "a"}, "b": {ID: "b"}},
+		Contents: map[meeting.ItemID]meeting.Content{"a": {Votes: []meeting.Voting{{ID: "v"}, {ID: "w"}}}, "b": {Votes: []meeting.Voting{{ID: "v"}}}}}
+	for key, want := range map[string]string{"a.v": "-noi-dung-1-bieu-quyet-1", "a.w": "-noi-dung-1-bieu-quyet-2", "b.v": "-noi-dung-2", "": ""} {
+		got := protocol.OfficialFileName(s, meeting.OfficialVersion{Ref: meeting.OfficialRef{Type: official.Resolution, Key: key}})
+		if got != "nghi-quyet"+want+".pdf" {
+			t.Errorf("%q: %s", key, got)
 		}
 	}
 }

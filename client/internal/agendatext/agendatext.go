@@ -153,7 +153,9 @@ func cleanText(s string, limit int) string {
 
 var (
 	// heading matches a line that only introduces items, and a break.
-	heading = pattern(`^((nội dung|chương trình)( (và |chương trình|nội dung|phiên họp|cuộc họp|họp|làm việc|chính|cụ thể))*$|(buổi )?(sáng|chiều)($|[ ,:]+(ngày|thứ|từ|\(|\d))|ngày \d|(nghỉ )?giải lao|nghỉ (trưa|giữa giờ)|agenda$|break$)`)
+	heading = pattern(`^((nội dung|chương trình)( (và |chương trình|nội dung|phiên họp|cuộc họp|họp|làm việc|chính|cụ thể))*$` +
+		`|((buổi )?(sáng|chiều|tối)|(buổi|ngày|phiên)( họp| làm việc)? (thứ (nhất|hai|ba|tư|năm|sáu|\d)|\d))($|[ ,:–-]+(ngày|thứ|từ|sáng|chiều|\(|\d))` +
+		`|ngày \d|(nghỉ )?giải lao|nghỉ (trưa|giữa giờ)|agenda$|break$)`)
 	// logistics matches the parts of an invitation that are not about the agenda. Their sub-items are not items either.
 	logistics = pattern(`^(thời gian|địa điểm|thành phần|chủ trì|tổ chức thực hiện|ghi chú|lưu ý)(( và|,) (địa điểm|thành phần))*( (họp|tham dự|dự họp|mời|tổ chức))?\s*(:|$)`)
 

@@ -34,6 +34,13 @@ Các tờ trình: Dự toán ngân sách; Kế hoạch đầu tư công|Ông Lê
 ?BUỔI CHIỀU|||0
 Thảo luận|||20
 >Tổ 1|||10`},
+	"numbered sittings": {
+		"TT\tNội dung\tNgười trình bày\n\tBuổi thứ nhất\t\n1\tDự toán\t\n\tBuổi 2: chiều 25/11\t\n2\tPhiên thứ hai của Ban\t\n\tNgày làm việc thứ hai\t\n", `
+?Buổi thứ nhất|||0
+Dự toán|||0
+?Buổi 2: chiều 25/11|||0
+Phiên thứ hai của Ban|||0
+?Ngày làm việc thứ hai|||0`},
 	"Excel with a quoted cell and start times": {
 		"Giờ\tNội dung\tPhụ trách\n8:00\t\"Đề án \"\"Xã số\"\"\ngiai đoạn 2\"\tLê Văn Cường\n8:40\tBế mạc\t\n", `
 Đề án "Xã số" giai đoạn 2|Lê Văn Cường||40

@@ -99,13 +99,17 @@ func (f *figures) markRecordedSpeeches(attendees map[meeting.PersonID]record.Per
 	}
 }
 
-// addReplies counts the members who were asked for a written opinion, except those who left without answering.
+// addReplies counts the members who were asked for a written opinion. One who left without answering counts in the total,
+// as in the signed summary, but the missing answer is not in that person's figures.
 func (f *figures) addReplies(members []record.ConsultedMember) {
 	for _, m := range members {
-		if answered := min(len(m.Answer.Ballots), 1); answered > 0 || m.Left.IsZero() {
+		answered := min(len(m.Answer.Ballots), 1)
+		f.Replies.Asked++
+		f.Replies.Answered += answered
+		if answered > 0 || m.Left.IsZero() {
 			f.person(m.Participant).Replies = protocol.Replies{Asked: 1, Answered: answered}
-			f.Replies.Asked++
-			f.Replies.Answered += answered
+		} else {
+			delete(f.People, m.Participant.Person)
 		}
 	}
 }

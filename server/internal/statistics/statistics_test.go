@@ -77,11 +77,13 @@ func TestRepliesToAPoll(t *testing.T) { // [H41]
 	r.do(secretary, meeting.CloseConsultation{})
 
 	got := r.compute(chair, march)
-	if len(got.Polls) != 1 || got.Polls[0].Replies != (protocol.Replies{Asked: 2, Answered: 2}) || got.Polls[0].Questions.Open() != 2 {
+	if len(got.Polls) != 1 || got.Polls[0].Replies != (protocol.Replies{Asked: 3, Answered: 2}) || got.Polls[0].Questions.Open() != 2 {
 		t.Errorf("polls: %+v", got.Polls)
 	}
 	replies := perPerson(got, protocol.PersonFigures.ReplyRate)
 	assertEqual(t, "a member who answered, and one who left", []any{replies[an], replies[binh]}, []any{protocol.Share{Part: 1, Whole: 1}, protocol.Share{}})
+	assertEqual(t, "the answers of one who left", perPerson(got, func(p protocol.PersonFigures) protocol.BallotCounts { return p.Opinions })[binh],
+		protocol.BallotCounts{})
 	silent := figuresOf(record.Meeting{Consultation: record.Consultation{Members: make([]record.ConsultedMember, 1)}})
 	assertEqual(t, "a member who did not answer", silent.Replies, protocol.Replies{Asked: 1})
 }

@@ -24,6 +24,7 @@ const (
 	CalledForAnswer QuestionState = "called"
 	Answered        QuestionState = "answered"
 	Withdrawn       QuestionState = "withdrawn"
+	Moved           QuestionState = "moved" // called during another item, which now has the question
 )
 
 // Question is a formal question from one participant to another.
@@ -34,12 +35,17 @@ type Question struct {
 	Text  string        `json:"text"`
 	Since time.Time     `json:"since"`
 	State QuestionState `json:"state,omitempty"`
+	// AskedEarlier means that the question was asked during another item, and moved to this one at Since.
+	AskedEarlier bool `json:"asked_earlier,omitempty"`
 	// AnsweredAt is when the question was marked as answered, or zero.
 	AnsweredAt time.Time `json:"answered_at,omitzero"`
 }
 
 // IsOpen reports whether the question still awaits an answer.
 func (q Question) IsOpen() bool { return q.State == Asked || q.State == CalledForAnswer }
+
+// Stands reports whether the question belongs in the record of its item.
+func (q Question) Stands() bool { return q.State != Withdrawn && q.State != Moved }
 
 // Question returns the question with the given ID.
 func (f Floor) Question(id QuestionID) (Question, bool) {

@@ -96,7 +96,9 @@ func (s State) actionsIn(number int) map[PersonID][]action {
 			add(speech.Person, PersonSpoke, speech.From)
 		}
 		for _, q := range f.Questions {
-			add(q.Asker, PersonSpoke, q.Since)
+			if !q.AskedEarlier {
+				add(q.Asker, PersonSpoke, q.Since)
+			}
 			add(q.To, PersonSpoke, q.AnsweredAt)
 		}
 		for _, v := range s.Contents[item].Votes {

@@ -173,7 +173,7 @@ func (c Content) applyFloor(e Event) (Content, bool) {
 	case SpeakerListClosed:
 		c.Floor.Closed = b.On
 	case QuestionAsked:
-		c.Floor = c.Floor.AddQuestion(floor.Question{ID: b.Question, Asker: b.Asker, To: b.To, Text: b.Text, Since: e.At})
+		c.Floor = c.Floor.AddQuestion(floor.Question{ID: b.Question, Asker: b.Asker, To: b.To, Text: b.Text, Since: e.At, AskedEarlier: b.AskedEarlier})
 	case QuestionStateSet:
 		c.Floor = c.Floor.SetQuestionState(b.Question, b.State, e.At)
 	case FloorCleared:

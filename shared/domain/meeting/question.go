@@ -1,6 +1,8 @@
 package meeting
 
 import (
+	"slices"
+
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/text"
 )
@@ -25,7 +27,7 @@ type (
 		Question floor.QuestionID `json:"question"`
 	}
 	// CallQuestion asks the addressee to answer a question now. The addressee becomes the speaker. If the addressee is
-	// already speaking, the time limit restarts.
+	// already speaking, the time limit restarts. A question that waits in another item moves to the running item, Item.
 	CallQuestion struct {
 		Item     ItemID           `json:"item"`
 		Question floor.QuestionID `json:"question"`
@@ -45,12 +47,13 @@ type (
 	QuestionsEnabled struct {
 		On bool `json:"on"`
 	}
-	// QuestionAsked adds a question.
+	// QuestionAsked adds a question. AskedEarlier means that it was moved from another item.
 	QuestionAsked struct {
-		Question floor.QuestionID `json:"question"`
-		Asker    PersonID         `json:"asker"`
-		To       PersonID         `json:"to"`
-		Text     string           `json:"text"`
+		Question     floor.QuestionID `json:"question"`
+		Asker        PersonID         `json:"asker"`
+		To           PersonID         `json:"to"`
+		Text         string           `json:"text"`
+		AskedEarlier bool             `json:"asked_earlier,omitempty"`
 	}
 	// QuestionStateSet changes the state of a question.
 	QuestionStateSet struct {
@@ -83,6 +86,30 @@ const (
 // AcceptsQuestions reports whether the meeting accepts questions.
 func (s State) AcceptsQuestions() bool {
 	return s.Questions == ToggleOn || s.Questions == "" && s.Address == Deputy
+}
+
+// ItemQuestion is a question and the item in which it is recorded.
+type ItemQuestion struct {
+	floor.Question
+	Item ItemID
+}
+
+// OpenQuestions returns, oldest first, the open questions of the running item, and those that were never called in the
+// other items that the person sees. Questions of a restricted item stay in that item (SPEC [C21]).
+func (s State) OpenQuestions(who PersonID) (out []ItemQuestion) {
+	for _, item := range s.Agenda {
+		questions := s.Contents[item].Floor.Questions
+		if len(questions) == 0 || !s.MaySeeItem(who, item) {
+			continue
+		}
+		for _, q := range questions {
+			if item == s.Current && q.IsOpen() || q.State == floor.Asked && !s.Items[item].Restricted {
+				out = append(out, ItemQuestion{q, item})
+			}
+		}
+	}
+	slices.SortStableFunc(out, func(a, b ItemQuestion) int { return a.Since.Compare(b.Since) })
+	return out
 }
 
 func (s State) withQuestionsEnabled(enabled bool) State {
@@ -132,7 +159,7 @@ func (d *decision) askQuestion(c AskQuestion) error {
 		return newRefusal(Invalid, "text")
 	case there && old.Asker == d.actor.Person && old.To == c.To && old.Text == body:
 		return nil
-	case there:
+	case there || d.state.hasQuestion(c.Question):
 		return newRefusal(IDAlreadyUsed, "question")
 	case !d.state.AcceptsQuestions():
 		return newRefusal(BadState, "questions")
@@ -141,31 +168,42 @@ func (d *decision) askQuestion(c AskQuestion) error {
 	case f.CountQuestionsBy(d.actor.Person) >= floor.MaxQuestionsPerPerson || f.CountOpenQuestions() >= floor.MaxQuestions:
 		return newRefusal(TooMany, "questions")
 	}
-	d.emit(c.Item, QuestionAsked{c.Question, d.actor.Person, c.To, body})
+	d.emit(c.Item, QuestionAsked{Question: c.Question, Asker: d.actor.Person, To: c.To, Text: body})
 	return nil
 }
 
-// findQuestion returns a question of the running item.
-func (d *decision) findQuestion(item ItemID, id floor.QuestionID) (floor.Question, error) {
-	if err := d.requireRunningItem(item); err != nil {
-		return floor.Question{}, err
+func (s State) hasQuestion(id floor.QuestionID) bool {
+	return slices.ContainsFunc(s.Agenda, func(item ItemID) bool {
+		_, ok := s.Contents[item].Floor.Question(id)
+		return ok
+	})
+}
+
+// findQuestion returns a question of the running item, or one that waits in another item.
+func (d *decision) findQuestion(running ItemID, id floor.QuestionID) (ItemQuestion, error) {
+	if err := d.requireRunningItem(running); err != nil {
+		return ItemQuestion{}, err
 	}
-	q, ok := d.state.Contents[item].Floor.Question(id)
-	if !ok {
-		return q, newRefusal(NotFound, "question")
+	if q, ok := d.state.Contents[running].Floor.Question(id); ok {
+		return ItemQuestion{q, running}, nil
 	}
-	return q, nil
+	for _, q := range d.state.OpenQuestions(d.actor.Person) {
+		if q.ID == id {
+			return q, nil
+		}
+	}
+	return ItemQuestion{}, newRefusal(NotFound, "question")
 }
 
 // setQuestionState changes the state of an open question. Answered and withdrawn questions cannot change.
-func (d *decision) setQuestionState(item ItemID, q floor.Question, state floor.QuestionState) error {
+func (d *decision) setQuestionState(q ItemQuestion, state floor.QuestionState) error {
 	switch {
 	case q.State == state:
 		return nil
 	case !q.IsOpen():
 		return newRefusal(BadState, string(q.State))
 	}
-	d.emit(item, QuestionStateSet{q.ID, state})
+	d.emit(q.Item, QuestionStateSet{q.ID, state})
 	return nil
 }
 
@@ -179,7 +217,7 @@ func (d *decision) withdrawQuestion(c WithdrawQuestion) error {
 			return err
 		}
 	}
-	return d.setQuestionState(c.Item, q, floor.Withdrawn)
+	return d.setQuestionState(q, floor.Withdrawn)
 }
 
 func (d *decision) callQuestion(c CallQuestion) error {
@@ -190,7 +228,12 @@ func (d *decision) callQuestion(c CallQuestion) error {
 	if err != nil {
 		return err
 	}
-	if err := d.setQuestionState(c.Item, q, floor.CalledForAnswer); err != nil {
+	if q.Item != c.Item {
+		d.emit(q.Item, QuestionStateSet{q.ID, floor.Moved})
+		d.emit(c.Item, QuestionAsked{Question: q.ID, Asker: q.Asker, To: q.To, Text: q.Text, AskedEarlier: true})
+		q.Item = c.Item
+	}
+	if err := d.setQuestionState(q, floor.CalledForAnswer); err != nil {
 		return err
 	}
 	if err := d.giveFloor(GiveFloor{Item: c.Item, To: q.To, Seconds: c.Seconds}); err != nil {
@@ -214,9 +257,12 @@ func (d *decision) markQuestionAnswered(c MarkQuestionAnswered) error {
 	if err != nil {
 		return err
 	}
+	if q.Item != c.Item { // the minutes could not tell during which item it was answered
+		return newRefusal(BadState, "item is not running")
+	}
 	f := d.state.Contents[c.Item].Floor
-	if q.State == floor.CalledForAnswer && f.Speech.Person == q.To && !f.IsAddresseeAnsweringAnother(q) {
+	if q.State == floor.CalledForAnswer && f.Speech.Person == q.To && !f.IsAddresseeAnsweringAnother(q.Question) {
 		d.emit(c.Item, SpeechEnded{})
 	}
-	return d.setQuestionState(c.Item, q, floor.Answered)
+	return d.setQuestionState(q, floor.Answered)
 }

@@ -152,3 +152,33 @@ func TestTimeLimitWhenCurrentSpeakerIsCalledToAnswer(t *testing.T) {
 		}
 	}
 }
+
+func TestQuestionWaitsForALaterItem(t *testing.T) { // [C21]
+	w := newOpenMeeting(t)
+	w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
+	for _, id := range []floor.QuestionID{"waits", "withdrawn", "called"} {
+		w.mustDo(t, member, askQuestion(id, viceChair, "Vì sao?"))
+	}
+	w.mustDo(t, chair, meeting.CallQuestion{Item: "alpha", Question: "called"})
+	w.now = w.now.Add(time.Hour)
+	w.mustDo(t, secretary, meeting.SetAudience{ID: "beta", Restricted: true, Audience: []meeting.PersonID{chair, viceChair, member, secretary}, Wider: true})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "beta", To: meeting.Running})
+	w.mustDo(t, chair, meeting.AskQuestion{Item: "beta", Question: "restricted", To: viceChair, Text: "Ai?"})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
+
+	if open := w.state.OpenQuestions(chair); len(open) != 2 || open[0].ID != "waits" || open[1].Item != "alpha" {
+		t.Fatalf("open questions: %+v", open)
+	}
+	wantRefusal(t, w, chair, meeting.CallQuestion{Item: "gamma", Question: "restricted"}, meeting.NotFound)
+	wantRefusal(t, w, chair, meeting.MarkQuestionAnswered{Item: "gamma", Question: "waits"}, meeting.BadState)
+	wantRefusal(t, w, delegate, meeting.AskQuestion{Item: "gamma", Question: "waits", To: viceChair, Text: "Khác"}, meeting.IDAlreadyUsed)
+	w.mustDo(t, member, meeting.WithdrawQuestion{Item: "gamma", Question: "withdrawn"})
+	w.mustDo(t, chair, meeting.CallQuestion{Item: "gamma", Question: "waits"})
+	f := w.state.Contents["gamma"].Floor
+	if len(f.Questions) != 1 || f.Questions[0].State != floor.CalledForAnswer || !f.Questions[0].AskedEarlier || f.Speech.Person != viceChair {
+		t.Errorf("the running item has %+v", f)
+	}
+	if questionState(w, "waits") != floor.Moved || questionState(w, "withdrawn") != floor.Withdrawn {
+		t.Errorf("the earlier item has %+v", w.state.Contents["alpha"].Floor.Questions)
+	}
+}

@@ -3,6 +3,7 @@ package search
 import (
 	"slices"
 
+	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/protocol"
@@ -58,7 +59,9 @@ func textsByAuthor(s meeting.State) map[meeting.PersonID][]entry {
 			add(n.By, protocol.HitInNote, n.Text)
 		}
 		for _, question := range s.Contents[id].Floor.Questions {
-			add(question.Asker, protocol.HitInQuestion, question.Text)
+			if question.State != floor.Moved {
+				add(question.Asker, protocol.HitInQuestion, question.Text)
+			}
 		}
 		for _, v := range s.Contents[id].Votes {
 			for _, voter := range v.Roll.Electors() {

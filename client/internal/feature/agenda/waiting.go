@@ -17,6 +17,8 @@ type WaitingForChair struct {
 	NextSpeaker                    string
 	// Questions counts the unanswered questions, and PresenterRequests the requests to present.
 	Questions, PresenterRequests int
+	// EarlierQuestions counts those of the Questions that wait in other items.
+	EarlierQuestions int
 	// DraftConclusions counts the unapproved conclusions of all items. Guests counts the running item's guests who have
 	// not been called in.
 	DraftConclusions, Guests int
@@ -27,7 +29,7 @@ type WaitingForChair struct {
 
 // HasPeople reports whether anybody would lose their turn if the chair left the running item.
 func (w WaitingForChair) HasPeople() bool {
-	return w.RequestsToSpeak+w.Questions+w.PresenterRequests > 0
+	return w.RequestsToSpeak+w.Questions-w.EarlierQuestions+w.PresenterRequests > 0
 }
 
 // WaitingForChair returns what waits for the user as the chair of this meeting.
@@ -44,7 +46,8 @@ func (c MeetingContext) WaitingForChair() WaitingForChair {
 	content := s.Contents[s.Current]
 	queue := content.Floor.Requests
 	out.ItemNumber, out.RequestsToSpeak = s.ItemNumber(s.Current), len(queue)
-	out.Questions, out.PresenterRequests = content.Floor.CountOpenQuestions(), len(content.PresenterRequests)
+	out.Questions, out.PresenterRequests = len(s.OpenQuestions(c.Me)), len(content.PresenterRequests)
+	out.EarlierQuestions = max(0, out.Questions-content.Floor.CountOpenQuestions())
 	if len(queue) > 0 {
 		out.NextSpeaker = c.PersonName(queue[0].Person)
 	}

@@ -40,6 +40,17 @@ func TestOnlyChairIsToldWhatWaits(t *testing.T) {
 	}
 }
 
+func TestEarlierQuestionWaitsWithoutHoldingTheItem(t *testing.T) {
+	m := newSitting(t)
+	m.MustExecute("van", meeting.EnableQuestions{On: true})
+	m.MustExecute("ngan", meeting.AskQuestion{Item: "1", Question: "q", To: "van", Text: "Bao giờ?"})
+	m.MustExecute("van", meeting.AddItem{ID: "later", Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: "Chất vấn"}})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "later", To: meeting.Running})
+	if got := NewMeetingContext(m.View("tuong"), "m", agendatest.CommandTime).WaitingForChair(); got.Questions != 1 || got.HasPeople() {
+		t.Errorf("%+v", got)
+	}
+}
+
 func TestOtherMeetingsDoNotInterruptASitting(t *testing.T) {
 	sitting, absent, later := newSitting(t), newSitting(t), agendatest.New(t)
 	absent.MustExecute("van", meeting.RecordPresence{People: []meeting.PersonID{"ngan"}, As: attendance.Absent})

@@ -57,7 +57,7 @@ func (v View) actions(acceptsSubmission bool) (main, other []Action) {
 		wanted = append([]Action{ActionFillBlanks}, wanted...)
 	}
 	if v.Step == official.StepSign && v.usesPaper {
-		wanted = append([]Action{ActionNumber}, wanted...)
+		wanted = append([]Action{ActionNumber, ActionAttachScan}, wanted...) // a list has no number
 	}
 	if v.Step == official.StepWait && v.Viewer.IsSecretary && v.Number != "" { // the signer may sign the numbered paper instead
 		wanted = []Action{ActionAttachScan, ActionDownload}

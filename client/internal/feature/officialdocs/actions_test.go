@@ -17,3 +17,13 @@ func TestSecretaryIsOfferedATimestampUntilTheSignaturesAreComplete(t *testing.T)
 		}
 	}
 }
+
+func TestOfficeThatSignsOnPaperIsOfferedPaperFirst(t *testing.T) {
+	for kind, want := range map[official.Kind]Action{official.Minutes: ActionNumber, official.AttendanceList: ActionAttachScan} {
+		v := View{usesPaper: true, SignerRole: official.Seal}
+		v.Ref.Type, v.State, v.Step, v.Viewer.IsSecretary, v.MissingSignatures = kind, official.Approved, official.StepSign, true, []official.SignerRole{official.Seal}
+		if main, _ := v.actions(true); main[0] != want {
+			t.Errorf("%s: %v, want %s first", kind, main, want)
+		}
+	}
+}

@@ -9,7 +9,6 @@ import (
 	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/attendance"
-	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -96,7 +95,7 @@ func debate(c agenda.MeetingContext, item meeting.ItemID) (out Debate) {
 		}
 	}
 	for _, q := range f.Questions {
-		if q.State != floor.Withdrawn {
+		if q.Stands() {
 			asker, _ := c.State.Person(q.Asker)
 			to, _ := c.State.Person(q.To)
 			out.Questions = append(out.Questions, QuestionRow{ID: q.ID, Text: q.Text, State: q.State,

@@ -21,11 +21,13 @@ type QuestionRow struct {
 	BeingAnswered    bool // the addressee has the floor to answer
 	CanWithdraw      bool // the user may withdraw the question
 	CanStartAnswer   bool // the user may give the addressee the floor
+	// EarlierItem is the number of the item in which the question waits, or "" if that is the running item.
+	EarlierItem string
 	// FormOfAddress is how the chair addresses the addressee.
 	FormOfAddress meeting.FormOfAddress
 }
 
-// QuestionsView is the view model of the running item's open questions.
+// QuestionsView is the view model of the open questions.
 type QuestionsView struct {
 	Item meeting.ItemID
 	// Enabled is true if the meeting accepts questions. CanTurnQuestionsOnOrOff is true if the user may turn questions
@@ -50,14 +52,18 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 	isChair := s.MayChair(c.Me)
 	out := QuestionsView{Item: s.Current, Enabled: s.AcceptsQuestions(), CanTurnQuestionsOnOrOff: isChair || s.People[c.Me].HasRole(meeting.Secretary)}
 	out.CanAsk = out.Enabled && !s.People[c.Me].HasRole(meeting.Projector)
-	for _, q := range content.Floor.Questions {
-		if !q.IsOpen() || !isChair && q.Asker != c.Me {
+	for _, q := range s.OpenQuestions(c.Me) {
+		if !isChair && q.Asker != c.Me {
 			continue
+		}
+		var earlier string
+		if q.Item != s.Current {
+			earlier = s.ItemNumber(q.Item)
 		}
 		asker, _ := s.Person(q.Asker)
 		to, _ := s.Person(q.To)
 		out.Rows = append(out.Rows, QuestionRow{ID: q.ID, Asker: agenda.PersonRowOf(asker), Addressee: agenda.PersonRowOf(to), Text: q.Text, State: q.State, FormOfAddress: formOfAddress(s, to),
-			AskedByUser: q.Asker == c.Me, BeingAnswered: q.State == floor.CalledForAnswer && content.Floor.Speech.Person == q.To,
+			EarlierItem: earlier, AskedByUser: q.Asker == c.Me, BeingAnswered: q.State == floor.CalledForAnswer && content.Floor.Speech.Person == q.To,
 			CanWithdraw:    c.WouldCommandChangeState(meeting.WithdrawQuestion{Item: s.Current, Question: q.ID}),
 			CanStartAnswer: isChair && c.WouldAcceptCommand(meeting.CallQuestion{Item: s.Current, Question: q.ID})})
 	}

@@ -115,6 +115,7 @@ func (s *Screen) waitingPeopleText() string {
 		return ""
 	}
 	lines := []string{i18n.T("waiting.in_item", w.ItemNumber)}
+	w.Questions -= w.EarlierQuestions
 	for _, e := range waitingbar.Entries(w, 0) {
 		if e.Kind <= waitingbar.PresenterRequests {
 			lines = append(lines, e.Label())

@@ -31,6 +31,13 @@ func questionPreviewText(text string) string {
 	return text
 }
 
+func questionOrigin(q speakers.QuestionRow) string {
+	if q.EarlierItem != "" {
+		return i18n.T("question.from_to_earlier", q.Asker.Name, q.Addressee.Name, q.EarlierItem)
+	}
+	return i18n.T("question.from_to", q.Asker.Name, q.Addressee.Name)
+}
+
 // buildQuestions lists the unanswered questions.
 func (c *Section) buildQuestions() fyne.CanvasObject {
 	if len(c.questionsView.Rows) == 0 || !c.view.CanGiveFloor {
@@ -38,7 +45,7 @@ func (c *Section) buildQuestions() fyne.CanvasObject {
 	}
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("question.waiting", len(c.questionsView.Rows)), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
 	for _, q := range c.questionsView.Rows {
-		data := widget.CardData{Title: questionPreviewText(q.Text), Subtitle: i18n.T("question.from_to", q.Asker.Name, q.Addressee.Name), ShowChevron: true, Compact: true}
+		data := widget.CardData{Title: questionPreviewText(q.Text), Subtitle: questionOrigin(q), ShowChevron: true, Compact: true}
 		if q.BeingAnswered {
 			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("question.answering"), widget.ChipPositive)}
 		}
@@ -58,17 +65,19 @@ func (c *Section) openQuestion(id floor.QuestionID) {
 	}
 	c.pushPage(func() (any, bool) { return find() }, func() fyne.CanvasObject {
 		q, _ := find()
-		objects := []fyne.CanvasObject{widget.NewText(i18n.T("question.from_to", q.Asker.Name, q.Addressee.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleCardTitle)}
+		objects := []fyne.CanvasObject{widget.NewText(questionOrigin(q), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleCardTitle)}
 		settle := widget.ButtonTinted
 		if q.BeingAnswered {
 			settle = widget.ButtonFilled
 		} else if q.CanStartAnswer {
 			objects = append(objects, widget.NewButton(i18n.T("question.call", AddressedName(q.FormOfAddress, q.Addressee)), widget.ButtonFilled, func() { c.closePagesAndShowResult(c.service.StartAnsweringQuestion(c.meetingID, id)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand))
 		}
-		objects = append(objects,
-			widget.NewButton(i18n.T("question.settle"), settle, func() {
+		if q.EarlierItem == "" {
+			objects = append(objects, widget.NewButton(i18n.T("question.settle"), settle, func() {
 				c.closePagesAndShowResult(c.submit(meeting.MarkQuestionAnswered{Item: c.view.Item, Question: id}))
-			}).WithIcon(icons.Check),
+			}).WithIcon(icons.Check))
+		}
+		objects = append(objects,
 			widget.NewButton(i18n.T("floor.drop"), widget.ButtonTinted, func() { c.closePagesAndShowResult(c.submit(meeting.WithdrawQuestion{Item: c.view.Item, Question: id})) }).WithIcon(icons.X))
 		return pane.ActionsLayout(i18n.T("question.title"), c.closeTopPage, objects...)
 	})

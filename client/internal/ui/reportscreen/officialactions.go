@@ -168,6 +168,8 @@ func (v *document) sign() {
 	var onPaper func()
 	if slices.Contains(v.view.MainActions, officialdocs.ActionNumber) && v.view.Number == "" {
 		onPaper = v.openNumberForm
+	} else if slices.Contains(v.view.MainActions, officialdocs.ActionAttachScan) {
+		onPaper = v.download
 	}
 	v.OpenSignDialog(v.view.Target, v.view.SignerRole, i18n.JoinWithDots(v.Title(), v.view.MeetingTitle), onPaper)
 }

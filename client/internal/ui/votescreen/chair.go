@@ -347,7 +347,12 @@ func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObje
 		}}
 	}
 	if c.showsTables() {
-		rows = c.notVotedList.KeepRows(rows, table.Cell{Text: i18n.T("vote.desk.no_longer_awaited"), Color: theme.PositiveColor})
+		rows = c.notVotedList.KeepRows(rows, func(id string) table.Cell {
+			if slices.ContainsFunc(vote.Electors, func(e votes.VoterRow) bool { return e.Voted && string(e.ID) == id }) {
+				return table.Cell{Text: i18n.T("vote.desk.voted"), Color: theme.PositiveColor}
+			}
+			return table.Cell{Text: i18n.T("vote.desk.no_longer_awaited")}
+		})
 	}
 	return append(out, c.notVotedList.TableOrList(rows, namelist.PositionColumn(), table.Column{Width: 140}))
 }

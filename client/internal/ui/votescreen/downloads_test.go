@@ -259,10 +259,11 @@ func TestDeskKeepsAVotersRowAfterTheirBallot(t *testing.T) {
 	c.isAtDesk = true
 	c.OpenVotePage(row.VoteRef)
 	second := row.NotYetVoted[1].Name
+	row.Electors = []votes.VoterRow{{ID: row.NotYetVoted[0].ID, Voted: true}}
 	row.NotYetVoted = row.NotYetVoted[1:]
 	actions.view = votesView(row)
 	c.showCommandResult(nil)
-	if rows := findAll[*table.Table](canvas)[0].Rows(); rows[1].Cells[0].Text != second || rows[0].Cells[2].Text != i18n.T("vote.desk.no_longer_awaited") {
+	if rows := findAll[*table.Table](canvas)[0].Rows(); rows[1].Cells[0].Text != second || rows[0].Cells[2].Text != i18n.T("vote.desk.voted") {
 		t.Errorf("%+v", rows)
 	}
 }

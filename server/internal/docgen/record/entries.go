@@ -56,14 +56,14 @@ func speechIndexAt(history []itemEvent, at time.Time) int {
 }
 
 // question returns the question that the history entry e refers to, in its state at the end of e's sitting. It returns
-// nil if the question had been withdrawn by then.
+// nil if the question had been withdrawn or moved by then.
 func (b *meetingRecordBuilder) question(item meeting.ItemID, e itemEvent) *Question {
 	state := b.state
 	if e.sitting > 0 {
 		state = b.sittings[e.sitting-1].atEnd
 	}
 	q, ok := state.Contents[item].Floor.Question(e.question)
-	if !ok || q.State == floor.Withdrawn {
+	if !ok || !q.Stands() {
 		return nil
 	}
 	return &Question{ID: string(q.ID), Asker: b.personAt(e.sitting, q.Asker), Addressee: b.personAt(e.sitting, q.To), Text: q.Text,

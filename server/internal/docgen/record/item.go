@@ -227,7 +227,11 @@ func (b *meetingRecordBuilder) placeQuestion(item meeting.ItemID, id floor.Quest
 	q, _ := f.Question(id)
 	question := next
 	question.question = id
-	question.askedEarlier = slices.ContainsFunc(h.entries, func(x itemEvent) bool { return x.question == id && x.sitting != next.sitting })
+	for _, other := range b.items { // the question may have moved
+		if slices.ContainsFunc(other.entries, func(x itemEvent) bool { return x.question == id && x.sitting != next.sitting }) {
+			question.askedEarlier = true
+		}
+	}
 	h.entries = append(slices.DeleteFunc(h.entries, func(x itemEvent) bool { return x.question == id && x.sitting == next.sitting }), question)
 	switch {
 	case f.Speech.Person == q.To:

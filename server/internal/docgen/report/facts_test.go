@@ -273,6 +273,21 @@ func TestDocumentsStateProgressOfAgendaItem(t *testing.T) {
 			s.at(25, 8, 0).mustExecute(chairman, openSitting(), setItem("fee", meeting.Running), meeting.MarkQuestionAnswered{Item: "fee", Question: "q"})
 		}, []string{"minutes: , ngày 25 tháng 11 năm 2026\nBIÊN BẢN", "minutes: chưa được trả lời", "minutes: Ngoài các buổi họp:\nLấy ý kiến",
 			"minutes: Tại buổi 2:\n- Chất vấn đã nêu trước buổi này", "minutes: Câu hỏi được trả lời"}},
+		"a question is answered during a later item": {func(s *meetingScript) {
+			s.open(sevenMembers...).mustExecute(chairman, meeting.EnableQuestions{On: true})
+			s.mustExecute("m4", meeting.AskQuestion{Item: "fee", Question: "q", To: "m3", Text: "Khi nào thu?"})
+			s.mustExecute(chairman, setItem("road", meeting.Running))
+			s.speak("m5", "Xin báo cáo")
+			s.mustExecute(chairman, meeting.CallQuestion{Item: "road", Question: "q"})
+			s.note("Từ tháng ba")
+		}, []string{"minutes: Xin báo cáo", "minutes: “Khi nào thu?”. Câu hỏi được trả lời", "minutes: trả lời: Từ tháng ba",
+			"minutes! chưa được trả lời", "minutes! trước buổi này"}},
+		"a question is answered during an item of the next sitting": {func(s *meetingScript) {
+			s.open(sevenMembers...).mustExecute(chairman, meeting.EnableQuestions{On: true})
+			s.mustExecute("m4", meeting.AskQuestion{Item: "fee", Question: "q", To: "m3", Text: "Khi nào thu?"})
+			s.mustExecute(chairman, meeting.EndSitting{})
+			s.at(25, 8, 0).mustExecute(chairman, openSitting(), setItem("road", meeting.Running), meeting.CallQuestion{Item: "road", Question: "q"})
+		}, []string{"minutes: chưa được trả lời", "minutes: - Chất vấn đã nêu trước buổi này", "minutes: Câu hỏi được trả lời"}},
 	})
 }
 

@@ -301,7 +301,8 @@ func (s Statistics) voteSection() statisticsSection {
 
 func (s Statistics) opinionSection() statisticsSection {
 	return statisticsSection{title: "Lấy ý kiến bằng văn bản", sheet: "Lấy ý kiến", summary: voteSummary(s.Opinions, "vấn đề lấy ý kiến", ""),
-		method:  "mỗi câu hỏi là một vấn đề. Bảng chỉ gồm các câu hỏi đồng ý hoặc không đồng ý có ghi tên từng người trên hệ thống.",
+		method: "mỗi câu hỏi là một vấn đề. Bảng chỉ gồm các câu hỏi đồng ý hoặc không đồng ý có ghi tên từng người trên hệ thống. " +
+			"Không tính người đã thôi tham gia mà chưa trả lời.",
 		columns: statisticsColumns(personColumnTitles, 17, "Đồng ý", "Không đồng ý", "Ý kiến khác", "Không trả lời"),
 		rows:    s.ballotRows(func(p protocol.PersonFigures) protocol.BallotCounts { return p.Opinions })}
 }

@@ -105,9 +105,7 @@ type requestedReport struct {
 // file describes the file for the edited version of the document, in which the secretary may have typed the number.
 func (d requestedReport) file(edited decree30.Document) protocol.ReportFile {
 	out := protocol.ReportFile{Kind: string(d.ref.Type), Number: edited.Head.Number, Date: edited.Created}
-	if d.ref.Item != "" {
-		out.Part = "nội dung " + d.meetingState.ItemNumber(d.ref.Item)
-	} else if edited.Head.Draft {
+	if out.Part = protocol.OfficialFilePart(d.meetingState, d.ref); out.Part == "" && edited.Head.Draft {
 		out.Part = "dự thảo"
 	}
 	return out

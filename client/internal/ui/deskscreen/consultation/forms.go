@@ -176,6 +176,20 @@ func (s *Screen) openDiscardForm() {
 	f.Open(i18n.T(titleKey), i18n.T(titleKey), reason.Object())
 }
 
+// openRenameForm changes the title under which the request and the summary list a document.
+func (s *Screen) openRenameForm(id meeting.DocumentID, title, kind string) {
+	f := form.New(s.host, "consultation", "rename", s.id, string(id))
+	field := f.AddInput(i18n.T("desk.document_title"), "", title, true, meeting.MaxTitle)
+	f.Save = func() error {
+		err := s.Commands.Submit(s.id, meeting.RetitleDocument{Item: meeting.ConsultationItem, Document: id, Title: field.Value(), Type: kind})
+		if err == nil {
+			f.Close()
+		}
+		return err
+	}
+	f.Open(i18n.T("desk.rename"), i18n.T("common.save"), field.Object())
+}
+
 // buildRecusals lists the recused members of a draft, with buttons to withdraw a recusal. It adds the button for a new one to buttons.
 func (s *Screen) buildRecusals(v consultations.View, buttons *fyne.Container) (out []fyne.CanvasObject) {
 	var others []device.PersonRow

@@ -187,7 +187,8 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 				s.OpenDocument(s.id, d.Item, d.ID)
 			}
 		})
-		out = append(out, widget.Row(theme.Gap, 0, card, widget.NewIconButton(icons.Trash2, i18n.T("common.remove"), func() {
+		rename := widget.NewIconButton(icons.Pencil, i18n.T("desk.rename"), func() { s.openRenameForm(d.ID, d.Title, d.Kind) })
+		out = append(out, widget.Row(theme.Gap, 0, card, rename, widget.NewIconButton(icons.Trash2, i18n.T("common.remove"), func() {
 			s.showResult(s.Commands.Submit(s.id, meeting.RemoveDocument{Item: meeting.ConsultationItem, Document: d.ID}))
 		})))
 	}

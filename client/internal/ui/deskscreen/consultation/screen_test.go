@@ -90,6 +90,20 @@ func draftAndSubmit(t *testing.T) {
 	}
 }
 
+func TestSecretaryRenamesADocument(t *testing.T) { synctest.Test(t, renameDocument) }
+
+func renameDocument(t *testing.T) {
+	h := consultationtest.Submitted(consultationtest.Secretary)
+	h.MustExecute(consultationtest.Leader, meeting.ReturnConsultation{Submission: 1, Reason: "Sửa tên tài liệu"})
+	d := show(t, &h, light, desktop)
+	d.TapIconButton("Đổi tên tài liệu")
+	d.TextFieldAt(0).SetText("Tờ trình số 12")
+	d.PressButton("Lưu")
+	if got := h.State.Contents[meeting.ConsultationItem].Documents[0].Title; got != "Tờ trình số 12" {
+		t.Errorf("the title is %q", got)
+	}
+}
+
 func TestOffersOnlyResultsThatWereNotAnnounced(t *testing.T) {
 	h := &consultationtest.Host{User: consultationtest.Secretary}
 	for _, status := range []protocol.ConsultationStatus{{Stage: "open"}, {Stage: "closed"}, {Stage: "closed", ReportedIn: "earlier"}, {Stage: "closed", ReportedIn: "next"}} {

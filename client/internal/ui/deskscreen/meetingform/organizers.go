@@ -45,13 +45,18 @@ func (x *meetingFields) addOrganizerFields(v admin.OrgView, m admin.MeetingForm,
 		return dropdown.Option{Label: cmp.Or(structure.Bodies[id].Name, none)}
 	})
 	x.hostUnit = deskui.NewIDDropDown(i18n.T("units.host"), units, m.HostUnit, deskui.UnitOption(structure, none))
+	wasCouncil := structure.Bodies[m.Body].IsCouncil
 	x.hostUnit.OnChanged, x.body.OnChanged = x.form.ScheduleAutosave, func() {
 		if unit := structure.Bodies[x.body.Selected()].Unit; unit != "" {
 			x.hostUnit.Select(unit)
 		}
-		if structure.Bodies[x.body.Selected()].IsCouncil {
+		isCouncil := structure.Bodies[x.body.Selected()].IsCouncil
+		if isCouncil {
 			x.proposeCouncilSession()
+		} else if wasCouncil {
+			x.clearCouncilSession()
 		}
+		wasCouncil = isCouncil
 		x.form.ScheduleAutosave()
 	}
 }
@@ -67,6 +72,16 @@ func (x *meetingFields) proposeCouncilSession() {
 	}
 	if x.kind.Value() == "" {
 		x.kind.Field.SetText(councilSessionKind)
+	}
+}
+
+// clearCouncilSession resets the fields that have the values of proposeCouncilSession.
+func (x *meetingFields) clearCouncilSession() {
+	if x.formOfAddress.SelectedIndex() == slices.Index(formsOfAddress, meeting.Deputy) {
+		x.formOfAddress.Set(0, true)
+	}
+	if x.kind.Value() == councilSessionKind {
+		x.kind.Field.SetText("")
 	}
 }
 

@@ -34,7 +34,8 @@ func TestChoosingABodyProposesItsUnit(t *testing.T) {
 
 func TestChoosingACouncilProposesItsKindAndFormOfAddress(t *testing.T) {
 	f := desktest.FakeWithUnits()
-	f.Units.Room.Org.Bodies = map[org.BodyID]org.Body{"council": {ID: "council", Name: "Hội đồng nhân dân xã", IsCouncil: true}}
+	f.Units.Room.Org.Bodies = map[org.BodyID]org.Body{"council": {ID: "council", Name: "Hội đồng nhân dân xã", IsCouncil: true},
+		"committee": {ID: "committee", Name: "Ủy ban nhân dân xã"}}
 	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
 		x := newMeetingFields(b.UI.forms, "new", admin.MeetingForm{})
 		x.form.Open("", i18n.T("desk.create"), x.objects()...)
@@ -42,6 +43,11 @@ func TestChoosingACouncilProposesItsKindAndFormOfAddress(t *testing.T) {
 		b.PickOption("Hội đồng nhân dân xã")
 		if m := x.readValidValues(admin.MeetingForm{}); m.Kind != councilSessionKind || m.FormOfAddress != meeting.Deputy {
 			t.Errorf("%+v", m)
+		}
+		b.OpenDropDown(i18n.T("bodies.title"))
+		b.PickOption("Ủy ban nhân dân xã")
+		if m := x.readValidValues(admin.MeetingForm{}); m.Kind != "" || m.FormOfAddress == meeting.Deputy {
+			t.Errorf("after correcting the body: %+v", m)
 		}
 	})
 }

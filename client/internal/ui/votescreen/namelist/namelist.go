@@ -84,10 +84,10 @@ func (l *List) TableOrList(rows []Row, columns ...table.Column) fyne.CanvasObjec
 
 // KeepRows returns rows in the order of the last table, so that none moves under the pointer. A person who is no longer in
 // rows stays, without an action and with gone as the last cell. New people are appended. Rows need at least one cell.
-func (l *List) KeepRows(rows []Row, gone table.Cell) []Row {
+func (l *List) KeepRows(rows []Row, gone func(id string) table.Cell) []Row {
 	out, indexByID := slices.Clone(l.rows), map[string]int{}
 	for i, r := range l.rows {
-		r.OnPress, r.Cells = nil, append(slices.Clone(r.Cells[:len(r.Cells)-1]), gone)
+		r.OnPress, r.Cells = nil, append(slices.Clone(r.Cells[:len(r.Cells)-1]), gone(r.ID))
 		out[i], indexByID[r.ID] = r, i
 	}
 	for _, r := range rows {
