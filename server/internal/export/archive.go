@@ -130,7 +130,7 @@ func (j *Job) issuedDocuments(s meeting.State, office org.State) (out []dossierE
 			continue
 		}
 		e := dossierEntry{at: v.Issued.At, item: v.Ref.RouteItem(), hash: v.ArchivalFile().Hash, issued: v, Document: sip.Document{
-			Kind: v.Ref.Type.TitleWithKey(v.Ref.Key), Date: v.Issued.At, Issuer: office.Units[v.Issuing.Issuer].Name,
+			Kind: v.Ref.Type.TitleWithKey(v.Ref.Key), Date: v.Issued.At, Issuer: office.IssuerName(s.Body, v.Issuing.Issuer),
 			Subject: s.OfficialTitle(v) + ": " + cmp.Or(s.OfficialSubject(v.Ref, v.Version), s.Title),
 			Pages:   v.LatestFile().Pages, Scanned: v.Scan.Hash != "", Restricted: v.Ref.Item != ""}}
 		if v.Number.Serial > 0 {

@@ -94,6 +94,16 @@ func (s State) IssuingBody(body BodyID) Body {
 	return s.Bodies[body]
 }
 
+// IssuerName returns the name of the unit that issues a document of a body's meeting, for use in a sentence. For the body's
+// own unit, or an unknown one, that is the body's name, because a unit's name is usually abbreviated. It may be "".
+func (s State) IssuerName(body BodyID, issuer UnitID) string {
+	unit, b := s.Units[issuer], s.IssuingBody(body)
+	if unit.ID == "" || unit.ID == b.Unit {
+		return b.Name
+	}
+	return unit.Name
+}
+
 // DefaultIssuing returns the saved default for a kind of document of a body's meetings; see IssuingBody. ok is false if
 // nobody has saved one. A meeting without a body sends nothing to the members of the body that issues for it.
 func (s State) DefaultIssuing(body BodyID, kind DocumentKind) (out Issuing, ok bool) {

@@ -71,6 +71,8 @@ type BallotView struct {
 	AllowsRemarks      bool
 	Threshold          poll.Phrase
 	State              meeting.VoteState
+	// HasLaterVote means that another vote of the item has been put to the sitting since this one opened.
+	HasLaterVote bool
 	// HasDeadline means that the vote has a deadline. ClosesAt is that time on the device's clock.
 	HasDeadline bool
 	ClosesAt    time.Time
@@ -175,6 +177,8 @@ type VoteRow struct {
 	ClosesAt         time.Time // on the device's clock
 	TimeLimitSeconds int       // planned time limit
 	Electors         []VoterRow
+	// Order counts the item's votes in the order of their opening, from 1. It is 0 until the vote opens.
+	Order int
 	// StandIns lists the people who attend instead of someone else. They cannot vote.
 	StandIns []StandIn
 	// CannotPassReason explains why the vote could not pass if it opened now.

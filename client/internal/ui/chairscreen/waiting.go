@@ -28,6 +28,7 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	add(len(v.PresenterRequests) > 0, true, icons.Presentation, i18n.T("chair.wishes", len(v.PresenterRequests)), s.openPresenterRequests)
 	add(w.Guests > 0, true, icons.LogIn, i18n.T("waiting.guests", w.Guests), s.openGuests)
 	add(len(s.announcements) > 0, true, icons.Bell, i18n.T("waiting.notices", len(s.announcements)), s.openAnnouncement)
+	add(vote.AnnouncedText != "", false, icons.Check, i18n.T("chair.last_result", vote.AnnouncedText), func() { s.votes.OpenVotePage(s.voteStatus().Announced) })
 	add(vote.Text != "", vote.IsBlocked, icons.Vote, vote.Text, func() { s.votes.OpenVotePage(s.voteStatus().Vote) })
 	if vote.Text != "" && (vote.IsBlocked || v.NextStep.Kind == chair.StepOpenVote || v.NextStep.Kind == chair.StepAnnounceResult) {
 		const maxRunes = 200 // about seven lines

@@ -206,11 +206,11 @@ func (b *Ballot) Refresh() {
 	b.storeDraft()
 }
 
-// isResultOutdated reports whether the sitting has just left the item of a result that was already shown. A result whose
-// ballot list is wrong is never outdated.
+// isResultOutdated reports whether the sitting has just left the item of a result that was already shown, or has
+// gone on to the item's next vote. A result whose ballot list is wrong is never outdated.
 func isResultOutdated(shown, latest votes.BallotView) bool {
-	return shown.State == meeting.Announced && latest.State == meeting.Announced && shown.Item.IsCurrent && !latest.Item.IsCurrent &&
-		!hasWrongBallotList(latest)
+	hasMovedOn := shown.Item.IsCurrent && !latest.Item.IsCurrent || !shown.HasLaterVote && latest.HasLaterVote
+	return shown.State == meeting.Announced && latest.State == meeting.Announced && hasMovedOn && !hasWrongBallotList(latest)
 }
 
 func hasWrongBallotList(v votes.BallotView) bool {

@@ -112,6 +112,20 @@ func TestResultLeavesWithItsItem(t *testing.T) {
 	}
 }
 
+func TestResultLeavesWhenTheNextVoteIsPut(t *testing.T) {
+	d := &fakeBallotActions{views: []votes.BallotView{announcedBallot(largeResultRow(3).Result, votes.BallotListUnchecked)}}
+	b, _ := showBallot(t, d, lightTheme, tabletSize)
+	b.Open(d.views[0].VoteRef)
+	d.views[0].HasLaterVote = true
+	if b.Refresh(); b.isShown {
+		t.Error("the earlier result is still shown")
+	}
+	b.Open(d.views[0].VoteRef)
+	if b.Refresh(); !b.isShown {
+		t.Error("the earlier result cannot be opened again")
+	}
+}
+
 func TestResultSaysThatALateBallotWasNotCounted(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{announcedBallot(largeResultRow(3).Result, votes.BallotListUnchecked)}}
 	d.views[0].BallotState = votes.BallotLate

@@ -53,3 +53,21 @@ func TestStatusSaysWhyAVoteCannotBeOpened(t *testing.T) {
 		t.Errorf("%+v", s)
 	}
 }
+
+// An amendment is prepared after its resolution, but voted on before it.
+func TestStatusHasTheResultThatWasAnnouncedLast(t *testing.T) {
+	announced := func(id meeting.VoteID, order int, key string) votes.VoteRow {
+		return voteRow(func(r *votes.VoteRow) {
+			r.Vote, r.State, r.Order, r.Result = id, meeting.Announced, order, &votes.VoteResult{Sentence: poll.Phrase{Key: key}}
+		})
+	}
+	amendment, waiting := announced("amendment", 1, "common.close"), voteRow(func(r *votes.VoteRow) { r.Vote, r.State = "resolution", meeting.Prepared })
+	c, _ := showChairPanel(t, &fakeVotePanelActions{view: votesView(waiting, amendment)}, lightTheme, tabletSize, nil)
+	if s := c.Status("resolution"); s.Text != waiting.Question || s.AnnouncedText != i18n.T("common.close") {
+		t.Errorf("before the resolution: %+v", s)
+	}
+	c, _ = showChairPanel(t, &fakeVotePanelActions{view: votesView(announced("resolution", 2, "common.done"), amendment)}, lightTheme, tabletSize, nil)
+	if s := c.Status(""); s.Text != i18n.T("common.done") || s.AnnouncedText != "" {
+		t.Errorf("after the resolution: %+v", s)
+	}
+}

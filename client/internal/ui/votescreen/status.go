@@ -20,17 +20,29 @@ type Status struct {
 	ClosesAt time.Time
 	// Turnout is the share of the voters who have voted. It is 0 unless a vote of the sitting is open.
 	Turnout float32
+	// Announced is the item's latest vote and AnnouncedText its result, if that is public and Vote is still to be opened.
+	Announced     agenda.VoteRef
+	AnnouncedText string
 }
 
-// Status describes the given vote of the running item, or else the item's last vote.
+// Status describes the given vote of the running item, or else the one that was opened last.
 func (c *ChairPanel) Status(id meeting.VoteID) Status {
-	var vote votes.VoteRow
-	for _, vote = range c.view.Votes {
-		if vote.Vote == id {
-			break
+	var vote, latest votes.VoteRow
+	for _, v := range c.view.Votes {
+		if v.Vote == id {
+			vote = v
+		}
+		if v.Order >= latest.Order {
+			latest = v
 		}
 	}
+	if vote.Vote == "" {
+		vote = latest
+	}
 	s := Status{Vote: vote.VoteRef, Text: vote.Question}
+	if vote.State == meeting.Prepared && latest.State == meeting.Announced && latest.Result != nil {
+		s.Announced, s.AnnouncedText = latest.VoteRef, translatePhrase(latest.Result.Sentence)
+	}
 	switch {
 	case vote.State.IsVoid():
 		s.Text = i18n.Join(": ", i18n.T("vote.state."+string(vote.State)), vote.Question)

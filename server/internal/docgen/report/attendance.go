@@ -12,6 +12,7 @@ import (
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 )
 
@@ -64,6 +65,9 @@ func (a Attendance) notes(p record.Attendee) (notes []string) {
 			notes = append(notes, text)
 		}
 	}
+	isOutsideTheCount := a.sitting.MemberCount > 0 && !p.Member && p.StandInFor == ""
+	add(isOutsideTheCount && p.HasRole(meeting.Secretary), "thư ký")
+	add(isOutsideTheCount && !p.HasRole(meeting.Secretary) && !p.HasRole(meeting.Chair), "đại biểu mời")
 	add(p.StandInFor != "", "dự thay "+p.Represents.Name)
 	add(!p.Attended && (len(p.Visits) == 0 || !p.Unrecorded), a.absenceNote(p))
 	add(p.NamedStandIn.Name != "", "cử người dự thay: "+withPosition(p.NamedStandIn.Name, p.NamedStandIn.Position))

@@ -39,8 +39,8 @@ func TestAttendanceListAsAWorkbook(t *testing.T) {
 		"3|Lê Quốc Bình|Giám đốc Sở Tài chính|08:17|11:00|Đến muộn; Ra 09:00, vào 09:30",
 		"4|Phạm Thị Chi|Giám đốc Sở Nội vụ|||Vắng có lý do: Đi công tác",
 		"5|=Hoàng Thay|Phó Giám đốc|07:55||Dự thay Phạm Thị Chi",
-		"6|Vũ Thị Mời|Chủ tịch phường Lam Sơn|08:43|10:30|Nội dung 1: vào 08:43, ra 09:05; Nội dung 2: vào 10:00, ra 10:30",
-		"7|Đỗ Văn Chờ|Phó Giám đốc|||Nội dung 1: được mời lúc 08:40",
+		"6|Vũ Thị Mời|Chủ tịch phường Lam Sơn|08:43|10:30|Đại biểu mời; Nội dung 1: vào 08:43, ra 09:05; Nội dung 2: vào 10:00, ra 10:30",
+		"7|Đỗ Văn Chờ|Phó Giám đốc|||Đại biểu mời; Nội dung 1: được mời lúc 08:40",
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("the workbook lacks %q:\n%s", want, got)

@@ -30,14 +30,8 @@ func (s MeetingData) letterhead(kind official.Kind) org.Letterhead {
 	return s.Office.Org.Units[s.issuing(kind).Issuer].Letterhead
 }
 
-// issuerName returns the name of a document's issuer for use in a sentence. A body's name is not abbreviated, as that of
-// its unit usually is.
 func (s MeetingData) issuerName(kind official.Kind) string {
-	unit, body := s.Office.Org.Units[s.issuing(kind).Issuer], s.Office.Org.IssuingBody(s.Meeting.Body)
-	if unit.ID == "" || unit.ID == body.Unit {
-		return body.Name
-	}
-	return unit.Name
+	return s.Office.Org.IssuerName(s.Meeting.Body, s.issuing(kind).Issuer)
 }
 
 // Issuer returns the name of the body or unit that issues the invitation, as the sender of e-mails and the creator of the

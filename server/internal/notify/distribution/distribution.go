@@ -205,7 +205,7 @@ func (s Service) emails(ctx context.Context, meetingID string, state meeting.Sta
 		if address := contacts[p.ID].Mail; address != "" && queued[p.ID] == "" && !s.hasExpired(room.People[p.ID]) {
 			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.FullPosition(), ", ")
 			out = append(out, mailqueue.Email{Person: p.ID, To: mail.Address{Name: p.Name, Address: address},
-				Subject: state.OfficialTitle(v) + ": " + s.title(state), Text: greeting + "\n\n" + s.announcement(state, v) + "\n\n" + cmp.Or(room.Org.Units[v.Issuing.Issuer].Name, room.Name)})
+				Subject: state.OfficialTitle(v) + ": " + s.title(state), Text: greeting + "\n\n" + s.announcement(state, v) + "\n\n" + cmp.Or(room.Org.IssuerName(state.Body, v.Issuing.Issuer), room.Name)})
 		}
 	}
 	return out, nil
