@@ -1,7 +1,6 @@
 package protocol
 
 import (
-	"slices"
 	"strconv"
 	"time"
 
@@ -218,9 +217,9 @@ func OfficialFilePart(s meeting.State, ref meeting.OfficialRef) string {
 	if item == "" {
 		return ""
 	}
-	part, votes := "nội dung "+s.ItemNumber(item), s.Contents[item].Votes
-	if at := slices.IndexFunc(votes, func(v meeting.Voting) bool { return v.ID == vote }); at >= 0 && len(votes) > 1 {
-		part += " biểu quyết " + strconv.Itoa(at+1)
+	part, content := "nội dung "+s.ItemNumber(item), s.Contents[item]
+	if v, _ := content.FindVote(vote); v.Order > 0 && len(content.Votes) > 1 {
+		part += " biểu quyết " + strconv.Itoa(v.Order)
 	}
 	return part
 }

@@ -27,7 +27,8 @@ func TestReportFileName(t *testing.T) {
 
 func TestDraftsAboutVotesHaveDistinctNames(t *testing.T) {
 	s := meeting.State{Agenda: []meeting.ItemID{"a", "b"}, Items: map[meeting.ItemID]meeting.AgendaItem{"a": {ID: "a"}, "b": {ID: "b"}},
-		Contents: map[meeting.ItemID]meeting.Content{"a": {Votes: []meeting.Voting{{ID: "v"}, {ID: "w"}}}, "b": {Votes: []meeting.Voting{{ID: "v"}}}}}
+		Contents: map[meeting.ItemID]meeting.Content{"a": {Votes: []meeting.Voting{{ID: "w", Order: 2}, {ID: "v", Order: 1}}},
+			"b": {Votes: []meeting.Voting{{ID: "v", Order: 1}}}}}
 	for key, want := range map[string]string{"a.v": "-noi-dung-1-bieu-quyet-1", "a.w": "-noi-dung-1-bieu-quyet-2", "b.v": "-noi-dung-2", "": ""} {
 		got := protocol.OfficialFileName(s, meeting.OfficialVersion{Ref: meeting.OfficialRef{Type: official.Resolution, Key: key}})
 		if got != "nghi-quyet"+want+".pdf" {

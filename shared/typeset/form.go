@@ -1,6 +1,7 @@
 package typeset
 
 import (
+	"strings"
 	"time"
 
 	"phonghop/shared/datefmt"
@@ -191,9 +192,13 @@ func (d *Doc) WithColumn(x, width float64, draw func()) {
 // Title writes the document type and subject, with a horizontal line below them.
 func (d *Doc) Title(kind string, subject ...string) {
 	d.Paragraph(kind, ParagraphStyle{Style: "B", Align: "C", After: 0.3})
-	for i, line := range subject {
+	var lines []string
+	for _, line := range subject {
+		lines = append(lines, d.breakSubject(line)...)
+	}
+	for i, line := range lines {
 		after := 0.1
-		if i == len(subject)-1 {
+		if i == len(lines)-1 {
 			after = 1
 		}
 		d.Paragraph(line, ParagraphStyle{Style: "B", Align: "C", After: after})
@@ -202,6 +207,27 @@ func (d *Doc) Title(kind string, subject ...string) {
 	w := d.ContentWidth() * 0.36
 	d.drawHorizontalLine(d.LeftMargin()+(d.ContentWidth()-w)/2, d.y, w)
 	d.y += 5
+}
+
+// breakSubject divides a subject whose last line would have only a word or two: after a comma if both parts then fit on a
+// line, and otherwise before its last four words.
+func (d *Doc) breakSubject(text string) []string {
+	const shortLine, movedWords = 2, 4
+	style := d.withParagraphDefaults(ParagraphStyle{Style: "B"})
+	wrap := func(s string) [][]word {
+		return d.breakLines(d.parseWords(s, style.Style, style.Size), style, d.ContentWidth())
+	}
+	lines, words := wrap(text), strings.Split(text, " ")
+	if len(lines) < 2 || len(lines[len(lines)-1]) > shortLine || len(words) <= movedWords {
+		return []string{text}
+	}
+	divide := func(at int) []string { return []string{strings.Join(words[:at], " "), strings.Join(words[at:], " ")} }
+	for at := len(words) - shortLine - 1; at > 0; at-- {
+		if parts := divide(at); strings.HasSuffix(parts[0], ",") && len(wrap(parts[0])) == 1 && len(wrap(parts[1])) == 1 {
+			return parts
+		}
+	}
+	return divide(len(words) - movedWords)
 }
 
 // Section writes a bold heading and keeps it on one page with the content that follows. It also adds the heading to the

@@ -38,6 +38,8 @@ type Tracker struct {
 	leaving   bool // the user went back from the first screen, and there was no earlier page
 	depth     int
 	request   string
+	// loadPage is set once another page is to be loaded.
+	loadPage func()
 }
 
 // NewTracker returns a tracker for a page that was loaded at the given entry.
@@ -69,7 +71,7 @@ func (t *Tracker) Show(depth int, address string) {
 	t.leaving = t.leaving && depth == t.depth
 	t.depth = depth
 	want := Entry{Index: depth, Address: cmp.Or(t.request, address), IsRequest: t.request != ""}
-	if t.moving || t.leaving {
+	if t.moving || t.leaving || t.loadPage != nil {
 		return
 	}
 	if target := min(depth, t.lastIndex); target != t.current.Index {
@@ -87,12 +89,25 @@ func (t *Tracker) Show(depth int, address string) {
 	}
 }
 
+// LoadPage calls load, which starts to load another page, once no move is in progress. The tracker then leaves the history
+// alone until the user moves in it, because a move would cancel the loading.
+func (t *Tracker) LoadPage(load func()) {
+	if t.loadPage = load; !t.moving {
+		load()
+	}
+}
+
 // Moved handles the browser's popstate event. If the user went back, it calls goBack, which reports whether the client
 // had anywhere to go back to; if not, the browser leaves the page. Call Show afterwards.
 func (t *Tracker) Moved(to Entry, goBack func() bool) {
 	from, wasOwnMove := t.current.Index, t.moving
 	t.current, t.moving, t.leaving = to, false, false
 	t.lastIndex = max(t.lastIndex, to.Index)
+	if wasOwnMove && t.loadPage != nil {
+		t.loadPage()
+		return
+	}
+	t.loadPage = nil
 	switch {
 	case to.Index < 0: // a bookmark or an edited address; the browser has dropped the later entries
 		t.request, t.lastIndex = to.Address, from+1

@@ -116,3 +116,18 @@ func TestOnlyTheUsersAddressesAreRequests(t *testing.T) {
 		t.Error("a typed address is not a request")
 	}
 }
+
+func TestNoMoveCancelsTheLoadingOfAnotherPage(t *testing.T) {
+	for _, isMoving := range []bool{false, true} {
+		b := newTab("")
+		b.open("/polls", "/poll")
+		if b.screens = b.screens[:1]; isMoving {
+			b.tracker.Show(1, "")
+		}
+		loads, at := 0, 0
+		b.tracker.LoadPage(func() { loads, at = loads+1, b.at+len(b.moves) })
+		if b.settle(); loads != 1 || b.at != at {
+			t.Errorf("moving %v: %d loads at entry %d, and now at %d", isMoving, loads, at, b.at)
+		}
+	}
+}

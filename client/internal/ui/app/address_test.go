@@ -27,6 +27,8 @@ type fakeHistory struct {
 
 func (h *fakeHistory) Show(depth int, address string) { h.depth, h.address = depth, address }
 
+func (*fakeHistory) LoadPage(load func()) { load() }
+
 func (h *fakeHistory) TakeRequest() (address string) {
 	address, h.request = h.request, ""
 	return address

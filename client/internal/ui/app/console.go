@@ -80,7 +80,11 @@ func (a *App) connectDeskLoader(load func(address string)) {
 			a.Shell.ShowToast(i18n.T("desk.needs_download"))
 			return
 		}
-		load(address)
+		if history := a.Shell.Options.History; history != nil {
+			history.LoadPage(func() { load(address) })
+		} else {
+			load(address)
+		}
 	}
 	a.Home.OpenNewMeeting = func(isCopy bool) { open(newMeetingAddresses[isCopy]) }
 	a.Agenda.LoadDesk = func(id string) { open("/meeting/" + id) }

@@ -2,6 +2,7 @@ package reportscreen
 
 import (
 	"cmp"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -32,6 +33,9 @@ func (v *document) buildSettings() []fyne.CanvasObject {
 		source = i18n.T("issuing.text_template")
 	case period.From != "":
 		source = i18n.T("issuing.text_statistics", datefmt.Day(string(period.From)), datefmt.Day(string(period.Until)))
+	}
+	if len(m.Settings.Fills) > 0 && m.Hash == "" { // the preview of a draft is the file as it was uploaded
+		source = i18n.Join("\n", source, i18n.T("issuing.fills", strings.Join(m.Settings.Fills, "; ")))
 	}
 	summary := cmp.Or(issuingform.Summary(v.Official.Office(), m.Issuing), i18n.T("issuer.not_set"))
 	settings := titled("issuing.settings", []fyne.CanvasObject{widget.NewText(i18n.Join("\n", summary, source), widget.StyleBody)})

@@ -33,6 +33,7 @@ func TestSecretaryUploadsATextAndFillsItsBlanks(t *testing.T) {
 		t.Errorf("settings %+v", got)
 	}
 	expectText(s, i18n.T("issuing.text_own", 3))
+	expectText(s, i18n.T("issuing.fills", "15; "+official.KeepDots))
 	press(s, "issuing.upload_text")
 	if got := o.State.OfficialDocument(minutesRef).Settings.Fills; len(got) > 0 {
 		t.Errorf("another file keeps the fills %q", got)

@@ -172,4 +172,6 @@ type History interface {
 	Show(depth int, address string)
 	// TakeRequest returns the address that the user has asked for, as with a bookmark, once; otherwise "".
 	TakeRequest() string
+	// LoadPage calls load, which starts to load another page, when the history cannot cancel that.
+	LoadPage(load func())
 }

@@ -187,8 +187,7 @@ func countConnectedVoters(vote votes.VoteRow) (n int, known bool) {
 	return n, known
 }
 
-func (c *ChairPanel) findVote(vote agenda.VoteRef) (votes.VoteRow, bool) {
-	all := c.actions.ItemVotes(c.meetingID, vote.Item).Votes
+func findVote(all []votes.VoteRow, vote agenda.VoteRef) (votes.VoteRow, bool) {
 	i := slices.IndexFunc(all, func(r votes.VoteRow) bool { return r.VoteRef == vote })
 	if i < 0 {
 		return votes.VoteRow{}, false
@@ -201,10 +200,13 @@ func (c *ChairPanel) OpenVotePage(vote agenda.VoteRef) {
 	part := pane.NewSpaceFillingComponent()
 	refresh := func() bool {
 		c.actions.RefreshVoteStatus(vote)
-		r, ok := c.findVote(vote)
+		list := c.actions.ItemVotes(c.meetingID, vote.Item)
+		r, ok := findVote(list.Votes, vote)
 		if ok {
 			followTimeLeft(c.timeLeftChip, liveDeadline(r))
-			part.RebuildIfChanged([]any{r, device.ErrorCode(c.lastErr), c.successMessageTranslationKey}, func() fyne.CanvasObject { return c.buildVotePage(r) })
+			isOffline := list.Status.ConnState.IsDisconnected()
+			part.RebuildIfChanged([]any{r, isOffline, device.ErrorCode(c.lastErr), c.successMessageTranslationKey},
+				func() fyne.CanvasObject { return c.buildVotePage(r, isOffline) })
 		}
 		return ok
 	}
@@ -221,12 +223,15 @@ func (c *ChairPanel) OpenVotePage(vote agenda.VoteRef) {
 	}
 }
 
-func (c *ChairPanel) buildVotePage(vote votes.VoteRow) fyne.CanvasObject {
+func (c *ChairPanel) buildVotePage(vote votes.VoteRow, isOffline bool) fyne.CanvasObject {
 	var chips []fyne.CanvasObject
 	for _, chip := range buildVoteStatusChips(vote) {
 		chips = append(chips, chip)
 	}
 	chips = append(chips, resultview.ModeChip(vote.Mode))
+	if isOffline { // the page covers the banner of the screen below it
+		chips = append(chips, widget.NewChip(i18n.T("state.offline_short"), widget.ChipOffline))
+	}
 	if !liveDeadline(vote).IsZero() {
 		chips = append(chips, c.timeLeftChip)
 	}

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
@@ -69,5 +70,16 @@ func TestStatusHasTheResultThatWasAnnouncedLast(t *testing.T) {
 	c, _ = showChairPanel(t, &fakeVotePanelActions{view: votesView(announced("resolution", 2, "common.done"), amendment)}, lightTheme, tabletSize, nil)
 	if s := c.Status(""); s.Text != i18n.T("common.done") || s.AnnouncedText != "" {
 		t.Errorf("after the resolution: %+v", s)
+	}
+}
+
+func TestVotePageShowsALostConnection(t *testing.T) {
+	row := openVoteRow()
+	actions := &fakeVotePanelActions{view: votesView(row)}
+	c, canvas := showChairPanel(t, actions, lightTheme, tabletSize, nil)
+	c.OpenVotePage(row.VoteRef)
+	actions.view.Status.ConnState = session.ConnOffline
+	if c.showCommandResult(nil); !showsText(canvas, i18n.T("state.offline_short")) {
+		t.Error("the count looks current")
 	}
 }
