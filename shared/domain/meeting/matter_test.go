@@ -104,7 +104,7 @@ func TestElectionKeepsItsWinnersOverRounds(t *testing.T) { // [Q19] [Q20]
 	s.refuse(meeting.BadState, tellers(delegate))
 	s.accept(repeatOnAlpha("r1", "r2"), correct(2, 1, 1))
 	protocol := s.state.OfficialRefOfVote(official.VoteProtocol, "alpha", "r2")
-	if got := s.state.OfficialSubject(protocol, official.Version{}); got != s.voteByID("r1").Plan.Question+" (vòng 2)" {
+	if got := s.state.OfficialSubject(protocol, official.Version{}); got != "Vòng 2 - "+s.voteByID("r1").Plan.Question {
 		t.Errorf("subject of the second round's protocol = %q", got)
 	}
 	if v := s.voteByID("r2"); !v.Plan.Poll.Equal(electionPlan(1, "BC").Poll) || v.EarlierRounds != 1 || len(v.Tellers) != 1 {

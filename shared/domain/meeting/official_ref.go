@@ -136,8 +136,8 @@ func (s State) OfficialSubject(ref OfficialRef, v official.Version) string {
 			vote = deciding[0]
 		}
 	}
-	if ref.Type == official.VoteProtocol && vote.EarlierRounds > 0 { // all rounds have the same question
-		vote.Plan.Question += fmt.Sprintf(" (vòng %d)", vote.EarlierRounds+1)
+	if ref.Type == official.VoteProtocol && vote.EarlierRounds > 0 { // all rounds have the same question, and lists cut its end
+		vote.Plan.Question = fmt.Sprintf("Vòng %d - %s", vote.EarlierRounds+1, vote.Plan.Question)
 	}
 	words := strings.Fields(cmp.Or(v.Subject, s.OfficialDocument(ref).Settings.Subject, adoptedTitle(draft.Title), vote.Plan.Question))
 	subject := []rune(strings.Join(words, " "))

@@ -104,6 +104,16 @@ func TestRestrictedItemHasCoversOnlyWhileCurrent(t *testing.T) {
 	}
 }
 
+func TestOnlyAMemberOfACouncilIsGreetedAsADeputy(t *testing.T) {
+	for isMember, want := range map[bool]string{true: "Kính chào đại biểu Đặng", false: "Kính chào bà Đặng"} {
+		f := screentest.SignedInFake()
+		f.MeetingsView.Me.Honorific, f.MeetingView.FormOfAddress, f.MeetingView.Me.Member = roster.Madam, meeting.Deputy, isMember
+		if !screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize).ShowsText(want) {
+			t.Errorf("no greeting %q", want)
+		}
+	}
+}
+
 func TestGreeting(t *testing.T) {
 	for role, want := range map[meeting.Role]string{meeting.Chair: "Kính chào đồng chí Đặng", meeting.Guest: "Kính chào bà Đặng"} {
 		f := screentest.SignedInFake()

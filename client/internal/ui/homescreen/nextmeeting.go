@@ -36,6 +36,9 @@ func (a *Area) loadNextMeeting(row agenda.MeetingRow, priority []agenda.ReadingL
 		return out
 	}
 	out.FormOfAddress, out.ItemCount = m.FormOfAddress, 0
+	if m.FormOfAddress == meeting.Deputy && !m.Me.Member { // the council's staff are not deputies
+		out.FormOfAddress = meeting.SirMadam
+	}
 	var documents []agenda.DocumentRow
 	isRestricted := map[meeting.ItemID]bool{}
 	for _, i := range m.Items {

@@ -5,6 +5,7 @@ package reportscreen
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -128,7 +129,8 @@ func (o *openPassage) setText(text string) {
 func (o *openPassage) update(p minutes.Passage) {
 	o.content = o.field
 	if p.Style == "table" {
-		o.content = widget.NewPanel(widget.Column(8, widget.NewText(cmp.Or(p.Text, p.GeneratedText), widget.StyleBody), widget.NewText(i18n.T("reports.table"), widget.StyleSecondary)))
+		o.content = widget.NewPanel(widget.Column(8, widget.NewText(tableText(cmp.Or(p.Text, p.GeneratedText)), widget.StyleBody),
+			widget.NewText(i18n.T("reports.table"), widget.StyleSecondary)))
 	} else if !p.Matches(o.field.Text()) {
 		o.setText(p.Text)
 	}
@@ -178,6 +180,9 @@ func (v *editor) buildPassage(p minutes.Passage) fyne.CanvasObject {
 		note = i18n.T("editor.edited")
 	case p.Edited:
 		note = i18n.T("reports.changed", cmp.Or(p.By, "?"), datefmt.Time(p.At.Local()), datefmt.Date(p.At.Local()))
+	}
+	if p.Style == "table" {
+		text = tableText(text)
 	}
 	var passage *excerpt.Passage
 	passage = excerpt.NewPassage(text, style, note, func() {
@@ -242,4 +247,13 @@ func (v *editor) buildReview(p minutes.Passage) fyne.CanvasObject {
 		return panel(i18n.T("editor.refused"), i18n.Refusal(p.ErrorCode), v.editButton("common.retry", p.ID, edits.KeepMine), v.editButton("editor.discard", p.ID, edits.Discard))
 	}
 	return panel(i18n.T("reports.source_news"), p.GeneratedText, v.editButton("reports.undo", p.ID, edits.Revert), v.editButton("editor.keep", p.ID, edits.KeepMine))
+}
+
+// tableText separates a table's cells with dots instead of em spaces, which are lost when a line wraps.
+func tableText(rows string) string {
+	lines := strings.Split(rows, "\n")
+	for i, line := range lines {
+		lines[i] = i18n.JoinWithDots(strings.Split(line, "\u2003")...)
+	}
+	return strings.Join(lines, "\n")
 }

@@ -43,6 +43,12 @@ func TestDocumentsStateTheOutcomeOfAMatter(t *testing.T) {
 		return meeting.PrepareVote{Item: "fee", Vote: id, Plan: p}
 	}
 	runFactCases(t, map[string]documentContentTestCase{
+		"only the second round elects": {func(s *meetingScript) {
+			s.open(sevenMembers...).mustExecute(secretary, prepare("v", planOfKind(meeting.Election, "Bầu tổ thẩm định", "")))
+			s.countPaperBallots("v", 7, 0, 3, 3, 3)
+			s.mustExecute(secretary, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "second"})
+			s.countPaperBallots("second", 7, 0, 6, 5, 1)
+		}, []string{"minutes: Trúng cử: Ông Giáp", "minutes! Kết quả sau 2 vòng", "protocols! Kết quả sau 2 vòng"}},
 		"two seats and 6:4:4": {func(s *meetingScript) {
 			s.open(sevenMembers...).mustExecute(secretary, prepare("v", planOfKind(meeting.Election, "Bầu tổ thẩm định", "")),
 				meeting.AppointTellers{Item: "fee", Vote: "v", People: []meeting.PersonID{"m4", "m3"}})

@@ -272,6 +272,12 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	return out
 }
 
+func wasAnyoneElectedEarlier(v record.Vote) bool {
+	return slices.ContainsFunc(v.Matter.Deciding, func(round meeting.Voting) bool {
+		return round.Order < v.Order && !v.Matter.ElectedAfter(round.ID).Empty()
+	})
+}
+
 // voteRemarks returns the sentences about other rounds and later events that affect how a vote's result must be read.
 func (s MeetingData) voteRemarks(v record.Vote) (out []string) {
 	if len(v.FoundAbsent) > 0 {
@@ -280,7 +286,7 @@ func (s MeetingData) voteRemarks(v record.Vote) (out []string) {
 	if len(v.FoundPresent) > 0 {
 		out = append(out, "Được tính là vắng mặt khi biểu quyết, sau đó được ghi nhận là có mặt: "+s.joinPeople(v.FoundPresent, "; ")+".")
 	}
-	if elected := v.Matter.ElectedAfter(v.ID); !elected.Empty() && v.EarlierRounds > 0 {
+	if elected := v.Matter.ElectedAfter(v.ID); !elected.Empty() && wasAnyoneElectedEarlier(v) {
 		out = append(out, fmt.Sprintf("Kết quả sau %d vòng bầu. %s.", v.EarlierRounds+1, elected.Render(s.translate)))
 	} else if !elected.Empty() && v.Result.Reason == poll.TiedForLastSeat {
 		out = append(out, elected.Render(s.translate)+".")

@@ -46,18 +46,13 @@ func (h *ReportHandler) buildOfficialText(r httpx.Request, o officialRequest) (o
 		return out, err
 	}
 	out.hasUnreviewedEdits = h.buildReportText(draft, edits, r.Caller).CountToReview() > 0
-	draft.data.IsForApproval = true
-	generated, err := draft.generate()
-	if err != nil {
-		return out, err
-	}
 	out.data, out.history = draft.data, draft.meetingState.OfficialDocument(o.ref)
-	out.Document = draft.data.ForApproval(generated.WithEdits(edits.textByPassageID()), out.history)
+	out.Document = draft.data.ForApproval(draft.WithEdits(edits.textByPassageID()), out.history)
 	_, adopted, _ := draft.meetingState.AdoptedText(o.ref)
 	out.adopted = official.File{Hash: adopted.Hash, Pages: adopted.Pages, Bytes: adopted.Bytes}
 	out.source = cmp.Or(out.history.Settings.Source, out.adopted)
 	out.hasUnreviewedEdits = out.hasUnreviewedEdits && out.source.Hash == ""
-	encoded, err := json.Marshal([]any{generated.Passages(), out.Passages(), out.signers(), out.data.Issuing, out.history.Settings})
+	encoded, err := json.Marshal([]any{draft.Passages(), out.Passages(), out.signers(), out.data.Issuing, out.history.Settings})
 	sum := sha256.Sum256(encoded)
 	out.digest = hex.EncodeToString(sum[:])
 	return out, err

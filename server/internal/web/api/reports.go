@@ -143,7 +143,7 @@ func (h *ReportHandler) loadReport(r httpx.Request, ref meeting.OfficialRef) (ou
 	if out.data, err = h.loadMeetingReportData(r); err != nil {
 		return out, err
 	}
-	out.data.Item, out.data.Issuing = ref.Item, h.issuingOf(state, issued)
+	out.data.Item, out.data.Issuing, out.data.IsForApproval = ref.Item, h.issuingOf(state, issued), true
 	if ref.Type == official.Notice { // what happens to a task after the approval does not change the notice
 		approved := state.OfficialDocument(ref).Latest().Approved.At
 		if out.data.Tasks, err = h.Registry.Tasks().AssignedAtMeeting(r.Context(), r.PathValue("meeting"), approved); err != nil {
