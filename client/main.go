@@ -36,7 +36,7 @@ import (
 )
 
 // version is set at link time for releases.
-var version = "0.1.0-dev"
+var version = "0.1.0"
 
 // appID identifies the app to the operating system. The app's preferences are also stored under this ID.
 const appID = "vn.phonghop.client"

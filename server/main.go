@@ -27,7 +27,7 @@ import (
 )
 
 // version is set by release builds.
-var version = "0.1.0-dev"
+var version = "0.1.0"
 
 func programVersion() string { return "phonghop-server " + version }
 
