@@ -24,8 +24,8 @@ func reportOnQuarter(o *office) (check func()) {
 		if want := (protocol.UnitFigures{Documents: 3, LateDocuments: 1, TasksOnTime: 1, TasksLate: 1, TasksOpen: 1}); got.UnitTotal != want || got.RestrictedItems != 3 {
 			o.t.Errorf("%d restricted items and %+v, want 3 and %+v", got.RestrictedItems, got.UnitTotal, want)
 		}
-		var all protocol.Statistics
-		if o.call(chair, http.MethodGet, "/v1/statistics?from=2027-03-22&until=2027-03-22", nil, &all); all.Opinions.Passed != 1 || len(all.People) != len(members) ||
+		var all protocol.Statistics // without the member who left before answering
+		if o.call(chair, http.MethodGet, "/v1/statistics?from=2027-03-22&until=2027-03-22", nil, &all); all.Opinions.Passed != 1 || len(all.People) != len(members)-1 ||
 			all.People[2].Opinions != (protocol.BallotCounts{Against: 1}) {
 			o.t.Errorf("written opinions: %+v", all)
 		}
