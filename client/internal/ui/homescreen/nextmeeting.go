@@ -35,10 +35,7 @@ func (a *Area) loadNextMeeting(row agenda.MeetingRow, priority []agenda.ReadingL
 	if row.ID == "" || !row.IsInCurrentRoom() || !m.Exists {
 		return out
 	}
-	out.FormOfAddress, out.ItemCount = m.FormOfAddress, 0
-	if m.FormOfAddress == meeting.Deputy && !m.Me.Member { // the council's staff are not deputies
-		out.FormOfAddress = meeting.SirMadam
-	}
+	out.FormOfAddress, out.ItemCount = formOfAddressForUser(m), 0
 	var documents []agenda.DocumentRow
 	isRestricted := map[meeting.ItemID]bool{}
 	for _, i := range m.Items {
@@ -169,4 +166,12 @@ func formatStart(starts, today time.Time) string {
 		return i18n.T("home.tomorrow", datefmt.Time(starts))
 	}
 	return display.FormatSchedule(starts, time.Time{})
+}
+
+// formOfAddressForUser returns the meeting's form of address, except that a council's staff are not deputies.
+func formOfAddressForUser(m agenda.MeetingView) meeting.FormOfAddress {
+	if m.FormOfAddress == meeting.Deputy && !m.Me.Member {
+		return meeting.SirMadam
+	}
+	return m.FormOfAddress
 }
