@@ -229,6 +229,9 @@ func (d *decision) callQuestion(c CallQuestion) error {
 		return err
 	}
 	if q.Item != c.Item {
+		if d.state.Contents[c.Item].Floor.CountOpenQuestions() >= floor.MaxQuestions {
+			return newRefusal(TooMany, "questions")
+		}
 		d.emit(q.Item, QuestionStateSet{q.ID, floor.Moved})
 		d.emit(c.Item, QuestionAsked{Question: q.ID, Asker: q.Asker, To: q.To, Text: q.Text, AskedEarlier: true})
 		q.Item = c.Item

@@ -95,6 +95,9 @@ func TestQuestionLimitPerPerson(t *testing.T) {
 func TestQuestionLimitPerItem(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
+	w.mustDo(t, member, meeting.AskQuestion{Item: "gamma", Question: "waits", To: viceChair, Text: "Ai?"})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
 	for n := range floor.MaxQuestions {
 		asker := meeting.PersonID("d" + strconv.Itoa(n/floor.MaxQuestionsPerPerson))
 		if _, there := w.state.People[asker]; !there {
@@ -103,6 +106,7 @@ func TestQuestionLimitPerItem(t *testing.T) {
 		w.mustDo(t, asker, askQuestion(questionIDForNumber(n), viceChair, "Vì sao?"))
 	}
 	wantRefusal(t, w, member, askQuestion("more", viceChair, "Vì sao?"), meeting.TooMany)
+	wantRefusal(t, w, chair, meeting.CallQuestion{Item: "alpha", Question: "waits"}, meeting.TooMany)
 	w.mustDo(t, chair, meeting.MarkQuestionAnswered{Item: "alpha", Question: questionIDForNumber(0)})
 	w.mustDo(t, member, askQuestion("more", viceChair, "Vì sao?"))
 }

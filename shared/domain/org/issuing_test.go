@@ -85,3 +85,15 @@ func TestTransferredSignerHasLeftOffice(t *testing.T) { // [O14]
 		}
 	}
 }
+
+func TestIssuerName(t *testing.T) {
+	s := State{
+		Units:  map[UnitID]Unit{"top": {ID: "top", Name: "UBND xã An Bình"}, "office": {ID: "office", Name: "Văn phòng HĐND và UBND"}},
+		Bodies: map[BodyID]Body{"committee": {ID: "committee", Name: "Ủy ban nhân dân xã An Bình", Unit: "top"}},
+	}
+	for issuer, want := range map[UnitID]string{"top": "Ủy ban nhân dân xã An Bình", "removed": "Ủy ban nhân dân xã An Bình", "office": "Văn phòng HĐND và UBND"} {
+		if got := s.IssuerName("committee", issuer); got != want {
+			t.Errorf("%s: %q, want %q", issuer, got, want)
+		}
+	}
+}

@@ -2,7 +2,6 @@ package readerscreen
 
 import (
 	"cmp"
-	"slices"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -11,7 +10,6 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -94,23 +92,20 @@ func (r *Page) documentsOf(item meeting.ItemID) []agenda.DocumentRow {
 	return nil
 }
 
-// consolePageArea adds the toolbar, which may be nil, and the indicators that a member has in the top bar.
+// consolePageArea adds the toolbar, which may be nil.
 func (r *Page) consolePageArea(area, toolbar fyne.CanvasObject) fyne.CanvasObject {
 	switch {
-	case r.openSidePanel != noPanel || r.readerView.Position.IsZero() || r.textLayer.actionBar() != nil:
+	case !r.isPageAlone():
 		return r.withOverlays(area, nil)
 	case r.reflow.Enabled && toolbar != nil:
 		return widget.NewTopMiddleBottomLayout(nil, r.withOverlays(area, nil), container.NewCenter(toolbar))
 	}
-	corner := []fyne.CanvasObject{r.pageIndicator()}
-	if r.annotator.isToolActive() || r.annotator.inkState.Target.IsShared {
-		corner = append(corner, r.annotator.layerChip())
-	}
-	if r.readerView.Presenting.PageTurnUnsent {
-		corner = append(corner, r.presentingChip())
-	}
-	corner = slices.DeleteFunc(corner, func(o fyne.CanvasObject) bool { return o == nil || r.isTinyWindow })
-	return r.withOverlays(widget.NewBar(pane.WithCornerObjects(area, corner...)).WithColors(theme.GreyBackground, ""), toolbar)
+	return r.withOverlays(widget.NewBar(area).WithColors(theme.GreyBackground, ""), toolbar)
+}
+
+// isPageAlone reports whether a page is shown without a side panel or the bar for selected text.
+func (r *Page) isPageAlone() bool {
+	return r.openSidePanel == noPanel && !r.readerView.Position.IsZero() && r.textLayer.actionBar() == nil
 }
 
 // consoleToolbar builds the toolbar that floats over the page.

@@ -1,12 +1,15 @@
 package readerscreen
 
 import (
+	"image"
+	"slices"
 	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/platform/pointer"
 	"phonghop/client/internal/ui/display"
@@ -176,5 +179,32 @@ func TestHitOfTheHomeSearchIsSelectedWhenTheResultsArrive(t *testing.T) {
 	w.Update()
 	if got := w.TopView().(*Page).documentFinder.CurrentHitIndex; got != 0 {
 		t.Errorf("hit %d is selected", got)
+	}
+}
+
+func TestCornerIndicatorsDoNotCoverEachOther(t *testing.T) {
+	for name, console := range map[string]Console{"reader": nil, "console": plainConsole{}} {
+		w := newWriter(t)
+		w.page.console = console
+		w.Fake.ReaderView.Bookmarked, w.Fake.ReaderView.Status.ConnState = true, session.ConnOffline
+		w.page.annotator.view.SetFingerWrites(true)
+		w.Fake.ReaderView.Presenting.PageTurnUnsent = true
+		w.Update()
+		w.Redraw()
+		var shown []image.Rectangle
+		for _, o := range screentest.FindAll[fyne.Widget](w.Harness) {
+			switch o.(type) {
+			case *widget.Chip, *widget.IconButton:
+				at, size := fyne.CurrentApp().Driver().AbsolutePositionForObject(o), o.Size()
+				r := image.Rect(int(at.X), int(at.Y), int(at.X+size.Width), int(at.Y+size.Height))
+				if slices.ContainsFunc(shown, r.Overlaps) && !r.In(shown[len(shown)-1]) { // a button may contain a chip
+					t.Errorf("%s: %T at %v covers one of %v", name, o, r, shown)
+				}
+				shown = append(shown, r)
+			}
+		}
+		if len(shown) < 3 {
+			t.Errorf("%s: only %d indicators and buttons", name, len(shown))
+		}
 	}
 }

@@ -423,17 +423,22 @@ func (r *Page) emptyState() fyne.CanvasObject {
 	return pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.BookOpen, title, help, nil))
 }
 
-// cornerIndicators returns the state of the connection, which would move the buttons of a bar, and the bookmark.
-func (r *Page) cornerIndicators() []fyne.CanvasObject {
-	var out []fyne.CanvasObject
-	if chip := display.ConnectionChip(r.readerView.Status); chip != nil && !r.isEmbedded {
-		out = append(out, chip)
-	}
-	if r.isEmbedded && !r.isTinyWindow && !r.reflow.Enabled && r.pageIndicator() != nil {
+// cornerIndicators returns what no top bar shows, the state of the connection, which would move the buttons of a bar, and
+// the bookmark. Buttons come first, so that a lost connection does not move them.
+func (r *Page) cornerIndicators() (out []fyne.CanvasObject) {
+	hasRoom, isShared := !r.isTinyWindow && !r.reflow.Enabled, r.annotator.inkState.Target.IsShared
+	inConsole := hasRoom && r.IsConsole() && r.isPageAlone()
+	if (inConsole || hasRoom && r.isEmbedded) && r.pageIndicator() != nil {
 		out = append(out, r.pageIndicator())
 	}
-	if r.annotator.inkState.Target.IsShared && !r.IsConsole() && !r.toolbarLayout().hasLayerChip {
+	if inConsole && (isShared || r.annotator.isToolActive()) || isShared && !r.IsConsole() && !r.toolbarLayout().hasLayerChip {
 		out = append(out, r.annotator.layerChip())
+	}
+	if inConsole && r.readerView.Presenting.PageTurnUnsent {
+		out = append(out, r.presentingChip())
+	}
+	if chip := display.ConnectionChip(r.readerView.Status); chip != nil && !r.isEmbedded {
+		out = append(out, chip)
 	}
 	if r.readerView.Bookmarked && !r.reflow.Enabled {
 		out = append(out, widget.NewChip(i18n.T("reader.bookmarked"), widget.ChipAccent).WithIcon(icons.Bookmark))

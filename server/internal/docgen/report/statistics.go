@@ -335,7 +335,8 @@ func (s Statistics) documentSection() statisticsSection {
 		out.summary = []string{
 			sentence("Có %s tài liệu với %s trang; %s tài liệu được đưa vào chương trình họp muộn (%s).", u.Documents, s.Total.Pages, u.LateDocuments, percentOf(u.LateDocuments, u.Documents)),
 			sentence("Ước tính không phải in %s trang. Số này bằng số trang bản mới nhất của từng tài liệu nhân với số người dự họp được xem tài liệu đó, "+
-				"với giả định mỗi người cần một bản in; hệ thống không biết số trang thực tế đã in. Không tính phiên họp chưa điểm danh đủ.", s.Total.PagesNotPrinted),
+				"với giả định mỗi người cần một bản in; hệ thống không biết số trang thực tế đã in. "+
+				"Không tính phiên họp có từ một nửa số lượt thành viên trở lên chưa được điểm danh.", s.Total.PagesNotPrinted),
 		}
 		if s.Total.PagesNotPrinted == 0 {
 			out.summary[1] = "Không ước tính được số trang không phải in, vì các phiên họp có tài liệu chưa điểm danh đủ."
