@@ -10,7 +10,7 @@ const (
 	maxRunsSearchedForJoin         = 32    // how many earlier runs are candidates
 	maxJoinPasses                  = 3     // a joined run can touch further runs
 	maxOverhangOfInterleavedGlyphs = 1.0   // line heights that interleaved glyphs may extend beyond a run
-	minGapAfterMerge               = 0.13  // line heights; narrower than a space, because the horn of ư reaches into it
+	minGapAfterMerge               = 0.13  // line heights; narrower than a space, because an accent may reach into it
 	maxInterleavedGlyphs           = 2_000 // longest run that others are interleaved with
 )
 
@@ -108,7 +108,8 @@ func (p *textRun) merge(other *textRun) {
 func (p *textRun) reassignSpaces() {
 	for i := range p.glyphs {
 		g := &p.glyphs[i]
-		g.inferredSpace = g.inferredSpace && i > 0 && gapBetweenGlyphs(p.glyphs[i-1], *g) > minGapAfterMerge*(g.v1-g.v0)
+		g.inferredSpace = g.inferredSpace && i > 0 &&
+			(gapBetweenGlyphs(p.glyphs[i-1], *g) > minGapAfterMerge*(g.v1-g.v0) || hasGapAfterHorn(p.glyphs[i-1], *g))
 		if !g.spaceBefore {
 			continue
 		}

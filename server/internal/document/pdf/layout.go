@@ -16,6 +16,7 @@ import (
 const (
 	minWordGap                    = 0.18 // a wider gap separates words
 	minGapWithInferredSpace       = 0.06 // word gap where pdfium infers a space
+	minGapAfterHorn               = 0.03 // the same after a letter with a horn
 	minCondensedWordGap           = 0.13 // word gap beyond the usual spacing in a condensed line
 	condensedTextOverlapThreshold = 0.04 // letters overlapping by more make a line condensed
 	maxGapWithinLine              = 2.0  // a wider gap separates lines, such as columns and cells
@@ -202,7 +203,14 @@ func startsNewWord(last, next lineGlyph, height, tracking float64) bool {
 	if tracking != 0 && !next.spaceBefore && !next.inferredSpace {
 		return gap-tracking > minCondensedWordGap*height
 	}
-	return next.spaceBefore || gap > minWordGap*height || next.inferredSpace && gap > minGapWithInferredSpace*height
+	return next.spaceBefore || gap > minWordGap*height || next.inferredSpace && (gap > minGapWithInferredSpace*height || hasGapAfterHorn(last, next))
+}
+
+// hasGapAfterHorn reports whether a gap follows a letter such as ư. A glyph's box includes its horn, which may cover most
+// of a space. A second such letter is taken to be in the same word.
+func hasGapAfterHorn(last, next lineGlyph) bool {
+	hasHorn := func(r rune) bool { return strings.ContainsRune(norm.NFD.String(string(r)), '\u031B') }
+	return gapBetweenGlyphs(last, next) > minGapAfterHorn*(next.v1-next.v0) && hasHorn(last.char) && !hasHorn(next.char)
 }
 
 // condensedLetterSpacing returns the negative letter spacing of a condensed line. It returns 0 for normal lines and
