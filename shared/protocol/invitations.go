@@ -102,6 +102,7 @@ const (
 	InvitationAsText     = "text"     // the short text for SMS and chat
 	InvitationAsDocument = "document" // the full text, or the PDF or DOCX file
 	InvitationAsCalendar = "calendar" // the calendar file
+	InvitationAsIssued   = "issued"   // the signed document, which invitees read in the app
 )
 
 // Differences between two versions of an invitation.

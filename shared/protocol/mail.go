@@ -42,6 +42,8 @@ type (
 		Certificate string `json:"certificate,omitempty"`
 		// Fixed is set in a response if the settings come from the server's configuration and cannot be changed.
 		Fixed bool `json:"fixed,omitempty"`
+		// Failure is set in a response while queued e-mails wait because of the mail server: a code such as MailNoServer.
+		Failure string `json:"failure,omitempty"`
 	}
 
 	// MailTest is the body of POST /v1/mail/test.

@@ -81,7 +81,7 @@ func (u penUser) checkUnderliningDoesNotTurn() {
 	if after := u.waitForPage(u.pages, 2); math.Abs(after.y-before.y) > 1 || after.w != before.w {
 		u.t.Errorf("the page moved from %v to %v", before, after)
 	}
-	back := button("reader.back_to_presenter", "2")
+	back := button("reader.follow_again")
 	u.tapAndWait(back, func() bool { return !u.hasControl(back) })
 }
 

@@ -136,7 +136,7 @@ func (p *pictureTour) turnAndWrite() error {
 		p.pressKeys(d, "ctrl+v"),
 		p.waitForText(d, "Khi nào"), p.tap(d, p.label("common.save")), p.waitUntilTextGone(d, p.label("ink.note_text")),
 		p.tap(d, p.label("reader.pen")), p.save(d, "annotation", p.label("ink.read")), p.addFrame,
-		p.tap(d, p.label("ink.read")), p.tap(d, p.label("reader.back_to_presenter", "2")),
+		p.tap(d, p.label("ink.read")), p.tap(d, p.label("reader.follow_again")),
 	)
 }
 

@@ -13,7 +13,7 @@ import (
 var blue, red = [3]float64{0, 0.2, 0.7}, [3]float64{0.8, 0, 0}
 
 // Font sizes in points.
-const letterheadFontSize, captionFontSize = 13, 10
+const letterheadFontSize, captionFontSize, sealCaptionFontSize = 13, 10, 7
 
 func rectOf(a official.Anchor) pades.Rect {
 	return pades.Rect{X: a.X, Y: a.Y, Width: a.Width, Height: a.Height}
@@ -31,6 +31,7 @@ func layOut(r Request, signerName string) (fields []pades.Field) {
 		}
 		// Text over the chair's signature would be unreadable, so the caption stays to the left of it.
 		f.Overlap, caption.Color, caption.Rect.Width = rectOf(anchors.Chair), red, anchors.Chair.X-place.X
+		caption.Size = sealCaptionFontSize
 	}
 	switch {
 	case place.Page == 0: // the document has no signature block, so the signature is invisible

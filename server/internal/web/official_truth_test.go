@@ -136,6 +136,9 @@ func TestInvitationEmailsCarryTheIssuedFileWhileItIsCurrent(t *testing.T) { // [
 	if len(status.Copies) != 1 || !slices.Contains(status.Copies[0].Changes, protocol.ChangedTime) {
 		t.Errorf("the issued invitation is not reported as outdated: %+v", status.Copies)
 	}
+	if slices.ContainsFunc(status.People, func(p protocol.Invitee) bool { return p.Copy != "" }) {
+		t.Errorf("issuing counts as a message or file that was passed on: %+v", status.People)
+	}
 }
 
 func TestMinutesAreIssuedAfterTheOnlyChairLeftTheRoster(t *testing.T) { // [O2]

@@ -160,6 +160,15 @@ func TestDraftIsAdoptedInTheVersionVotedOn(t *testing.T) { // [Q21]
 	if got := s.state.OfficialSubject(s.state.OfficialRefOfVote(official.Resolution, "alpha", m.ID), official.Version{}); got != adoption.Question {
 		t.Errorf("the resolution's subject = %q", got)
 	}
+	s.mustDo(t, chair, meeting.Close{})
+	resolution, settings := s.state.OfficialRefOfVote(official.Resolution, "alpha", m.ID), official.Settings{Subject: "Về chủ trương đầu tư"}
+	if _, err := s.doTrusted(secretary, meeting.ConfigureOfficial{OfficialRef: minutesRef, Version: 1, Settings: settings}); err == nil {
+		t.Error("the minutes accept a subject")
+	}
+	s.mustDoTrusted(t, secretary, meeting.ConfigureOfficial{OfficialRef: resolution, Version: 1, Settings: settings})
+	if got := s.state.OfficialSubject(resolution, official.Version{}); got != settings.Subject {
+		t.Errorf("the subject that the secretary entered = %q", got)
+	}
 }
 
 func TestRoomSeesTheVersionThatItVotesOn(t *testing.T) {

@@ -110,6 +110,9 @@ func (s State) officialRefsOfVotes(item ItemID) (out []OfficialRef) {
 	return out
 }
 
+// AcceptsSubject reports whether the document's settings may have a subject.
+func (r OfficialRef) AcceptsSubject() bool { return r.IsAdded() || r.Type == official.Resolution }
+
 // AdoptedText returns the draft and its version that a resolution consists of. ok is false for any other document, and for a
 // matter that was decided without a text.
 func (s State) AdoptedText(ref OfficialRef) (draft Document, version Version, ok bool) {

@@ -55,7 +55,8 @@ func (c ConfigureOfficial) decide(o officialDecision) error {
 
 func (o officialDecision) normalizeSettings(s official.Settings) (_ official.Settings, err error) {
 	var ok bool
-	if s.Subject, ok = text.CleanLine(s.Subject, 0, official.MaxSubject); !ok || o.ref.IsAdded() != (s.Subject != "") {
+	s.Subject, ok = text.CleanLine(s.Subject, 0, official.MaxSubject)
+	if !ok || o.ref.IsAdded() && s.Subject == "" || !o.ref.AcceptsSubject() && s.Subject != "" {
 		return s, newRefusal(Invalid, "subject")
 	}
 	if len(s.Fills) > official.MaxFills {

@@ -17,7 +17,7 @@ const (
 // Settings holds what a secretary has chosen for one document. The zero value means the generated or adopted text,
 // issued as the body's default says. At most one of Source, UseTemplate and Statistics is set.
 type Settings struct {
-	// Subject is the topic of an added document. Other documents have none.
+	// Subject is the topic under which an added document or a resolution is listed. It is not printed. A resolution may have none.
 	Subject string `json:"subject,omitempty"`
 	// Issuing replaces the body's default if it has an issuer.
 	Issuing org.Issuing `json:"issuing,omitzero"`

@@ -22,7 +22,6 @@ var uiCodeByErrorCode = map[string]string{
 	"document_not_found":          protocol.CodeNotFound,
 	session.CodeNotCached:         session.CodeNetwork,
 	session.CodeBadResponse:       session.CodeOther,
-	session.CodeFileUnreadable:    session.CodeOther,
 	string(meeting.IDAlreadyUsed): "conflict",
 	CodeTemplateTooLarge:          protocol.CodeTooLarge,
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"io"
 	"strconv"
 	"sync"
@@ -113,6 +114,8 @@ func (s *Server) openForResume(ctx context.Context, f UploadFile) (body io.ReadC
 	return body, 0, nil
 }
 
+var errSizeChanged = errors.New("the file has changed since it was chosen")
+
 // progressReader reports upload progress and cancels the upload when it stalls.
 type progressReader struct {
 	source     io.Reader
@@ -140,6 +143,9 @@ func (c *progressReader) Read(p []byte) (int, error) {
 	c.mu.Lock()
 	c.sentBytes += int64(n)
 	sent := c.sentBytes
+	if c.size >= 0 && (sent > c.size || err == io.EOF && sent < c.size) {
+		n, err = 0, errSizeChanged
+	}
 	if err != nil && err != io.EOF {
 		c.err = err
 	}

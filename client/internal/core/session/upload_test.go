@@ -55,3 +55,18 @@ func TestUploadResumes(t *testing.T) {
 		})
 	}
 }
+
+func TestUploadOfAChangedFileIsNoNetworkFault(t *testing.T) {
+	s := newTestServer(t, func(w http.ResponseWriter, r *http.Request) {
+		if _, err := io.ReadAll(r.Body); err == nil {
+			_, _ = io.WriteString(w, `{"hash":"h"}`)
+		}
+	})
+	for _, size := range []int{0, 99, 101} {
+		_, err := s.Upload(t.Context(), UploadFile{Name: "a.pdf", Size: 100,
+			Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(make([]byte, size))), nil }})
+		if CodeOf(err) != CodeFileUnreadable {
+			t.Errorf("%d bytes instead of 100: %v", size, err)
+		}
+	}
+}

@@ -277,8 +277,11 @@ func (r *Page) backToPresenter() {
 }
 
 func (r *Page) backToPresenterLabels() (long, short string) {
-	if page := r.readerView.Presenting.Position.Place.Page; r.readerView.IsInPresentedDocument {
-		return i18n.T("reader.back_to_presenter", page), i18n.T("reader.back_short", page)
+	switch at := r.readerView.Presenting.Position; {
+	case at == r.readerView.Position: // writing has paused following
+		return i18n.T("reader.follow_again"), i18n.T("reader.follow_again_short")
+	case r.readerView.IsInPresentedDocument:
+		return i18n.T("reader.back_to_presenter", at.Place.Page), i18n.T("reader.back_short", at.Place.Page)
 	}
 	return i18n.T("reader.back_to_other"), i18n.T("reader.back_to_other_short")
 }

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/issuingform"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -238,7 +239,7 @@ func (v *document) buildProgress() (out []fyne.CanvasObject) {
 	if m.Ref.Type.IsNumbered() {
 		stage("issuing.stage_number", m.Number != "", numberText(m.Row))
 	}
-	stage("issuing.stage_issue", !m.Issued.At.IsZero(), i18n.Join("\n", milestoneText(m.Issued), deliveryText(m.Addressees)))
+	stage("issuing.stage_issue", !m.Issued.At.IsZero(), i18n.Join("\n", milestoneText(m.Issued), issuingform.DeliveryText(m.Addressees)))
 	return titled("issuing.progress", out)
 }
 

@@ -37,6 +37,9 @@ func (v *document) buildSettings() []fyne.CanvasObject {
 	if len(m.Settings.Fills) > 0 && m.Hash == "" { // the preview of a draft is the file as it was uploaded
 		source = i18n.Join("\n", source, i18n.T("issuing.fills", strings.Join(m.Settings.Fills, "; ")))
 	}
+	if m.Ref.Type == official.Resolution {
+		source = i18n.Join("\n", source, i18n.T("issuing.listed_as", m.Subject))
+	}
 	summary := cmp.Or(issuingform.Summary(v.Official.Office(), m.Issuing), i18n.T("issuer.not_set"))
 	settings := titled("issuing.settings", []fyne.CanvasObject{widget.NewText(i18n.Join("\n", summary, source), widget.StyleBody)})
 	return append(display.UploadBanner(admin.Upload{}.Finished(m.Source)), settings...)

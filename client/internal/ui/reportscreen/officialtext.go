@@ -33,6 +33,8 @@ func stateLabel(r officialdocs.Row) (string, widget.ChipKind) {
 		return i18n.T("issuing.state_correction"), widget.ChipNeutral
 	case r.State == official.Submitted:
 		return i18n.T("issuing.state_submitted"), widget.ChipNeutral
+	case r.State == official.Approved && r.IsSigned:
+		return i18n.T("issuing.awaits_issue"), widget.ChipNeutral
 	case r.State == official.Approved:
 		return i18n.T("issuing.state_approved"), widget.ChipNeutral
 	case r.State == official.Issued:
@@ -151,6 +153,8 @@ func signaturesText(v officialdocs.View) string {
 	for _, role := range v.MissingSignatures {
 		if name := v.Signers.Of(role).Name; name != "" && v.State == official.Approved {
 			lines = append(lines, i18n.T("issuing.to_be_signed_by", name))
+		} else if role == official.Seal && len(v.Signatures) > 0 {
+			lines = append(lines, i18n.T("issuing.to_be_sealed"))
 		}
 	}
 	return i18n.Join("\n", lines...)
@@ -162,49 +166,4 @@ func scanWarning(v officialdocs.View) string {
 		return ""
 	}
 	return i18n.T("issuing.scan_too_short", v.ScanPages, v.ApprovedPages)
-}
-
-// namesOf returns how many addressees match, and the first few of their names.
-func namesOf(all []protocol.Addressee, matches func(protocol.Addressee) bool) (count int, names string) {
-	const maxNames = 30
-	for _, a := range all {
-		if !matches(a) {
-			continue
-		}
-		if count++; count <= maxNames {
-			names = i18n.Join(", ", names, a.Name)
-		}
-	}
-	if count > maxNames {
-		names += ", …"
-	}
-	return count, names
-}
-
-// addresseesText describes who will get a document, and how. It is empty until the server has answered.
-func addresseesText(all []protocol.Addressee, mail bool) string {
-	count, names := namesOf(all, func(protocol.Addressee) bool { return true })
-	if count == 0 {
-		return ""
-	}
-	text := i18n.T("issuing.addressees", count, names)
-	if !mail {
-		return text
-	}
-	missing, names := namesOf(all, func(a protocol.Addressee) bool { return !a.HasAddress })
-	if text += "\n" + i18n.T("issuing.addressees_mailed", count-missing); missing > 0 {
-		text += "\n" + i18n.T("issuing.email_missing", missing, names)
-	}
-	return text
-}
-
-// deliveryText lists the e-mails of an issued document by state. It is empty if none was queued.
-func deliveryText(all []protocol.Addressee) (text string) {
-	for _, s := range [][2]string{{protocol.EmailSent, "issuing.email_sent"}, {protocol.EmailWaiting, "issuing.email_waiting"},
-		{protocol.EmailRefused, "issuing.email_refused"}, {"", "issuing.email_none"}} {
-		if count, names := namesOf(all, func(a protocol.Addressee) bool { return a.Email == s[0] }); count > 0 && (s[0] != "" || text != "") {
-			text = i18n.Join("\n", text, i18n.T(s[1], count, names))
-		}
-	}
-	return text
 }

@@ -3,6 +3,7 @@
 package reportscreen
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -33,12 +34,21 @@ func (v *document) openIssuingForm() {
 	m := v.view
 	v.openForm(i18n.T("issuing.choose_issuing"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
 		editor := issuingform.New(f, v.Official.Office(), m.Issuing)
+		objects := append([]fyne.CanvasObject{widget.NewText(i18n.T("issuing.choose_issuing_help"), widget.StyleSecondary)}, editor.Objects()...)
+		var subject *form.Input
+		if m.Ref.AcceptsSubject() {
+			subject = f.AddInput(i18n.T("issuing.listed_subject"), "", m.Subject, true, official.MaxSubject)
+			objects = slices.Insert(objects, 1, subject.Object())
+		}
 		f.Save = func() error {
+			if subject != nil && subject.Value() != m.Subject {
+				m.Settings.Subject = subject.Value()
+			}
 			m.Settings.Issuing, v.failure = editor.Value(), ""
 			v.Official.Configure(m.Target, m.Settings, nil, f.BeginRequest(nil))
 			return nil
 		}
-		return append([]fyne.CanvasObject{widget.NewText(i18n.T("issuing.choose_issuing_help"), widget.StyleSecondary)}, editor.Objects()...)
+		return objects
 	})
 }
 

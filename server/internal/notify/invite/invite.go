@@ -115,7 +115,7 @@ func (inv Invitation) subjectAndBody(recipient Recipient, withdrawn bool) (subje
 		lines = append(append(lines, "", "Nội dung mời đại biểu dự:"), items...)
 	}
 	lines = append(lines, "", "Giấy mời và chương trình ở tệp PDF kèm theo.",
-		"Đề nghị đọc tài liệu và xác nhận dự họp trong ứng dụng Phòng họp không giấy.")
+		"Đề nghị đọc tài liệu và xác nhận dự họp trong ứng dụng Phòng họp không giấy. Nếu chưa dùng ứng dụng, đề nghị trả lời thư này.")
 	return subject, letter(lines...)
 }
 

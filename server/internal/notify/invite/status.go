@@ -129,7 +129,9 @@ func (inv Invitation) DescribeInvitee(s Status, copies Copies) protocol.Invitee 
 		held = s.LastRevision
 	}
 	if c := copies.heldBy(s.Person); held.Sequence == 0 && (s.OnGuestList || c.Person != "") {
-		held, out.Copy = c.Revision, c.Form
+		if held = c.Revision; c.Form != protocol.InvitationAsIssued { // issuing alone notifies nobody outside the app
+			out.Copy = c.Form
+		}
 	}
 	current := inv.RevisionToPassOn()
 	current.Items, current.Cancelled = s.items, current.Cancelled || !s.OnGuestList

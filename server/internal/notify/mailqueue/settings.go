@@ -55,6 +55,16 @@ func (s *Service) Settings() protocol.MailSettings {
 	return out
 }
 
+// FailureCode returns why the mail server took no e-mail at the last attempt, such as protocol.MailNoServer, or "".
+func (s *Service) FailureCode() string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.serverFailure == nil || len(s.retryByEmail) == 0 {
+		return ""
+	}
+	return s.serverFailure.Code
+}
+
 func (s *Service) savedSettings() protocol.MailSettings {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -90,7 +100,7 @@ func (s *Service) SaveSettings(ctx context.Context, in protocol.MailSettings, by
 }
 
 func normalizeSettings(in, old protocol.MailSettings) (protocol.MailSettings, error) {
-	if in.Fixed = false; in.Host == "" {
+	if in.Fixed, in.Failure = false, ""; in.Host == "" {
 		return protocol.MailSettings{}, nil
 	}
 	switch {

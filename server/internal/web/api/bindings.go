@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"net/http"
+	"slices"
 
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
@@ -47,10 +48,28 @@ func (h *SigningHandler) listBindings(r httpx.Request) (protocol.Bindings, error
 		}
 	}
 	h.mu.Unlock()
+	proposed = withoutRepeatedProposals(proposed)
 	for _, list := range [][]protocol.Binding{proposed, stored} {
 		text.SortPeople(list, func(b protocol.Binding) (int, string, string) { return 0, b.HolderName, b.Certificate.Fingerprint })
 	}
 	return protocol.Bindings{Bindings: append(proposed, stored...)}, nil
+}
+
+// withoutRepeatedProposals keeps one of the proposals that several senders made for the same certificate and holder. It
+// prefers the caller's own.
+func withoutRepeatedProposals(all []protocol.Binding) (out []protocol.Binding) {
+	for _, b := range all {
+		c := b.Certificate
+		at := slices.IndexFunc(out, func(o protocol.Binding) bool {
+			return o.Certificate.Fingerprint == c.Fingerprint && o.Certificate.Person == c.Person && o.Certificate.Unit == c.Unit
+		})
+		if at < 0 {
+			out = append(out, b)
+		} else if b.Own || !out[at].Own && c.By < out[at].Certificate.By {
+			out[at] = b
+		}
+	}
+	return out
 }
 
 func (h *SigningHandler) saveBinding(r httpx.Request, body roster.SetCertificate) (protocol.Bindings, error) {

@@ -120,7 +120,7 @@ func (h *ReportHandler) recordInvitationCopy(r httpx.Request, body protocol.Reco
 	return h.toProtocolInvitations(inv), nil
 }
 
-// recordIssuedInvitation records that all invitees now have the invitation as a document.
+// recordIssuedInvitation records which revision of the invitation was issued.
 func (h *ReportHandler) recordIssuedInvitation(r httpx.Request) error {
 	state, err := h.meetingStateFromMainStream(r, r.PathValue("meeting"))
 	if err != nil {
@@ -132,7 +132,7 @@ func (h *ReportHandler) recordIssuedInvitation(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
-	return h.saveInvitationCopy(r, &inv, protocol.InvitationAsDocument, "")
+	return h.saveInvitationCopy(r, &inv, protocol.InvitationAsIssued, "")
 }
 
 // listInvitations reports which participants were invited by email. For each participant who was not invited, it gives

@@ -33,7 +33,9 @@ func (h *RoomHandler) releaseMail(r httpx.Request, body protocol.MailRelease) er
 
 // serveMailSettings returns the mail settings, without the password.
 func (h *RoomHandler) serveMailSettings(httpx.Request) (protocol.MailSettings, error) {
-	return h.Mail.Settings(), nil
+	out := h.Mail.Settings()
+	out.Failure = h.Mail.FailureCode()
+	return out, nil
 }
 
 // saveMailSettings replaces the mail settings.

@@ -48,7 +48,8 @@ func (inv *Pages) outdatedCopyBanners() (out []fyne.CanvasObject) {
 		return nil
 	}
 	for _, c := range copies {
-		if key := "emails.old_copy." + c.Form; len(c.Changes) > 0 && i18n.HasTranslation(key) {
+		if key := "emails.old_copy." + c.Form; len(c.Changes) > 0 && i18n.HasTranslation(key) &&
+			(c.Form != protocol.InvitationAsIssued || !inv.isCancelled()) {
 			at := c.At.Local()
 			message := i18n.Join(" ", i18n.T(key, datefmt.Time(at)+" "+datefmt.Date(at)), describeChanges(c.Changes))
 			out = append(out, widget.NewBanner(widget.BannerNotice, message, "", nil))

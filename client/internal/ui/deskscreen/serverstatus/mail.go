@@ -77,6 +77,9 @@ func (p *mailPage) build() []fyne.CanvasObject {
 	case now.Fixed:
 		objects = append(objects, section.Note(i18n.T("mail.fixed")))
 	}
+	if now.Failure != "" && !p.test.IsLoaded {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(" ", i18n.T("mail.waiting"), mailFailureText(now.Failure)), "", nil))
+	}
 	facts := section.Facts("mail.host", now.Host+":"+strconv.Itoa(now.Port), "mail.from", now.From, "mail.user", now.User)
 	return append(slices.Concat(objects, p.buildTestResult()), widget.NewPanel(facts))
 }
@@ -93,10 +96,7 @@ func (p *mailPage) buildTestResult() []fyne.CanvasObject {
 	case result.Code == "":
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerSuccess, i18n.T("mail.test_sent", p.testTo), "", nil)}
 	}
-	if !i18n.HasTranslation("mail.failure." + result.Code) {
-		result.Code = protocol.MailRefused
-	}
-	out := []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.T("mail.failure."+result.Code), "", nil)}
+	out := []fyne.CanvasObject{widget.NewBanner(widget.BannerError, mailFailureText(result.Code), "", nil)}
 	if result.ServerReply != "" {
 		out = append(out, widget.NewText(result.ServerReply, widget.StyleSecondary))
 	}
@@ -106,6 +106,13 @@ func (p *mailPage) buildTestResult() []fyne.CanvasObject {
 			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("mail.trust"), widget.ButtonTinted, func() { p.saveAndTest(trusting) }).WithIcon(icons.ShieldCheck)))
 	}
 	return out
+}
+
+func mailFailureText(code string) string {
+	if !i18n.HasTranslation("mail.failure." + code) {
+		code = protocol.MailRefused
+	}
+	return i18n.T("mail.failure." + code)
 }
 
 func (p *mailPage) sendTest() {
@@ -139,7 +146,7 @@ func addAddressInput(f *form.Form, label, value string) *form.Input {
 
 func (p *mailPage) openTestForm() {
 	f := form.New(p.host, "mail-test")
-	to := addAddressInput(f, i18n.T("mail.test_to"), cmp.Or(p.testTo, p.settings.Value.From))
+	to := addAddressInput(f, i18n.T("mail.test_to"), p.testTo)
 	f.Save = func() error {
 		f.BeginRequest(func() { p.testTo = to.Value(); p.sendTest() })(nil)
 		return nil

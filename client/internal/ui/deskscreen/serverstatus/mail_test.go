@@ -28,6 +28,7 @@ func showUntrustedMailServer(b harness) {
 	b.Fake.MailTest = protocol.MailTestResult{Code: protocol.MailCertificateUntrusted, ServerReply: "x509: certificate signed by unknown authority", Certificate: sampleCertificate}
 	showMailPage(b)
 	uitest.TapText(b.Canvas, i18n.T("mail.test"))
+	b.TextFieldAt(0).SetText(b.TextFieldAt(0).Text() + "vp@hailam.gov.vn")
 	b.TextFieldAt(0).OnSubmitted("")
 	b.Fake.PendingCallbacks[0](nil)
 }
@@ -99,4 +100,14 @@ func TestMailScreenshots(t *testing.T) {
 	suite.TakeScreenshot(t, "mail-form", fakeWithHealthyServer, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, showMailForm)
 	suite.TakeScreenshot(t, "mail-untrusted-phone-dark", fakeWithHealthyServer, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.DarkTheme, showUntrustedMailServer)
 	suite.TakeScreenshot(t, "mail-en-200", fakeWithHealthyServer, desktest.WideWindowSize, i18n.English, desktest.LargeTextTheme, showMailPage)
+}
+
+func TestMailPageSaysWhyEmailsWait(t *testing.T) {
+	r := fakeWithHealthyServer()
+	r.Mail = protocol.MailSettings{Host: "mail.hailam.gov.vn", Port: 25, Failure: protocol.MailNoServer}
+	suite.RunWithFake(t, r, desktest.PortraitWindowSize, func(b harness) {
+		if showMail(b); !b.ShowsText(i18n.T("mail.waiting") + " " + i18n.T("mail.failure.no_server")) {
+			t.Error("the failure is not shown")
+		}
+	})
 }

@@ -130,6 +130,9 @@ func SignatureDetails(signatures []protocol.Signature, saveSigned func(number in
 		out = append(out, widget.NewText(i18n.T("signed.rewritten_help"), widget.StyleBody), widget.Divider())
 	}
 	for i, s := range signatures {
+		if i+1 < len(signatures) && s == signatures[i+1] {
+			continue // an office signs the number and date, and then the seal
+		}
 		name := s.Name
 		if name == "" {
 			name = i18n.T("signed.somebody")

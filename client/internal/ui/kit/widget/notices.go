@@ -120,9 +120,10 @@ func (t *Toast) AvoidControls() {
 	}
 	area, message := f.bestArea(t.banner.HeightFor), fyne.CanvasObject(NewFloating(t.banner))
 	if area.overlap(f.controls...) > 0 || area.Height > size.Height/2 {
-		if area, message = f.bestGap(theme.Scaled(messageWidth)), t.shortMessage(); area.Width < minTextWidthBesideChips {
+		if area = f.bestGap(theme.Scaled(messageWidth)); area.Width < minTextWidthBesideChips {
 			area = f.bestArea(func(float32) float32 { return theme.ControlSize() })
 		}
+		message = t.shortMessage(area.Width)
 	}
 	if size != t.size || area != t.area {
 		t.area, t.size, t.box.Objects = area, size, []fyne.CanvasObject{screen, message}
@@ -132,12 +133,19 @@ func (t *Toast) AvoidControls() {
 }
 
 // shortMessage returns the message's short form. A tap opens the whole message with its button.
-func (t *Toast) shortMessage() *ShortMessage {
+func (t *Toast) shortMessage(width float32) *ShortMessage {
 	b, m := t.banner, newShortMessage()
 	m.set(b, b.text.text, b.text.text)
 	m.OnPress = func() { ShowWholeText(m, b.text.text) }
 	if b.action != nil {
-		m.set(b, b.text.text, i18n.JoinWithDots(b.text.text, b.action.label))
+		fits := func(s string) bool {
+			return Style{Size: theme.SmallTextSize}.Measure(s).Width <= width-theme.Scaled(2*messageMargin)
+		}
+		short := i18n.JoinWithDots(b.text.text, b.action.label)
+		if fits(b.text.text) && !fits(short) { // the label must not be divided between the lines
+			short = b.text.text + "\n" + b.action.label
+		}
+		m.set(b, b.text.text, short)
 		m.OnPress = func() {
 			if c := fyne.CurrentApp().Driver().CanvasForObject(m); c != nil {
 				NewConfirmDialog(Confirmation{Title: b.text.text, YesLabel: b.action.label, NoLabel: i18n.T("common.close")}, b.action.OnTapped).ShowOn(c)
