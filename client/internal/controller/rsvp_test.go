@@ -84,3 +84,24 @@ func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 		t.Errorf("the stand-in sees %+v", v)
 	}
 }
+
+func TestPostponedMeetingAsksForNoReply(t *testing.T) {
+	r := servertest.New(t)
+	secretary, guest := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	id := publishFutureMeeting(secretary)
+	guest.signIn(r, servertest.Delegate, false)
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.Reschedule{Reason: "Bão"}))
+	guest.waitFor("the postponement", func() bool {
+		row := findUpcomingMeetingRow(guest, id)
+		return row.IsPostponed() && !row.Invitation.NeedsAnswer()
+	})
+	if v := secretary.MeetingAdmin.MeetingEditorView(id); !v.IsPostponed() || v.InvitationResponses.CanRecordResponses {
+		t.Errorf("the secretary sees %q and %+v", v.PhaseTranslationKey, v.InvitationResponses)
+	}
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.Reschedule{Starts: time.Now().AddDate(0, 0, 9), Reason: "Hết bão"}))
+	guest.waitFor("the new invitation", func() bool {
+		row := findUpcomingMeetingRow(guest, id)
+		return !row.IsPostponed() && row.Invitation.NeedsAnswer()
+	})
+}

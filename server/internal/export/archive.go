@@ -7,6 +7,7 @@ import (
 	"io"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"phonghop/server/internal/docgen/decree30"
@@ -113,6 +114,7 @@ func (e *dossierEntry) indexRow(zone *time.Location) []string {
 	number, date, subject := e.Number, "", e.Subject
 	if e.Symbol != "" {
 		number += "/" + e.Symbol
+		subject = strings.Replace(subject, " số "+number+":", ":", 1) // the number has its own column
 	}
 	if !e.Date.IsZero() {
 		date = datefmt.Date(e.Date.In(zone))

@@ -343,3 +343,16 @@ func TestServerAnnouncesScheduleChangesByItself(t *testing.T) { // [C38] [C39] [
 		}
 	}
 }
+
+func TestSendingAWaitingInvitationAgainOnlyRetriesIt(t *testing.T) { // [H34]
+	r := servertest.New(t)
+	d := setUpInvitations(t, r)
+	d.runCommand(testMeetingID, meeting.Publish{})
+	r.SMTPServer.Set(func(s *smtptest.Server) { s.RefusesConnections = true })
+	d.callJSON("POST", invitationsPath, protocol.SendInvitations{ID: "first"}, nil)
+	again := protocol.SendInvitations{ID: "again", People: []meeting.PersonID{servertest.Chair, servertest.Delegate}}
+	d.callJSON("POST", invitationsPath, again, nil)
+	if pending, err := r.Services().Mail.ListPending(t.Context()); err != nil || len(pending) != 1 || pending[0].ID == again.ID {
+		t.Errorf("%d mailings are queued, want only the first; %v", len(pending), err)
+	}
+}

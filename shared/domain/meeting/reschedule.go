@@ -36,6 +36,11 @@ type RescheduleRecord struct {
 // AwaitsSitting reports whether the meeting is published or adjourned, which is when it can be rescheduled.
 func (s State) AwaitsSitting() bool { return s.Phase == Published || s.Phase == Adjourned }
 
+// IsPostponed reports whether a published meeting was rescheduled, and has no date.
+func (s State) IsPostponed() bool {
+	return s.Phase == Published && s.Starts.IsZero() && !s.Rescheduled.At.IsZero()
+}
+
 func (desc Description) hasSameSchedule(o Description) bool {
 	return desc.Starts.Equal(o.Starts) && desc.Ends.Equal(o.Ends) && (desc.Place == o.Place || desc.Hall != "" && desc.Hall == o.Hall)
 }

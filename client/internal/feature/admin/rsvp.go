@@ -40,7 +40,8 @@ func (v InvitationResponsesView) InviteeCount() int {
 }
 
 func (c meetingContext) invitationResponses() InvitationResponsesView {
-	out := InvitationResponsesView{CanRecordResponses: c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed, RemindedAt: c.State.RemindedAt}
+	out := InvitationResponsesView{CanRecordResponses: c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed &&
+		!c.State.IsPostponed(), RemindedAt: c.State.RemindedAt}
 	standIns := c.State.StandIns()
 	for _, p := range c.Participants() {
 		if !p.ExpectsRSVP() {

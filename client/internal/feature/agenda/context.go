@@ -18,6 +18,7 @@ import (
 const (
 	restrictedMessageKey = "state.restricted"
 	cancelledMessageKey  = "meetings.cancelled"
+	postponedMessageKey  = "meetings.postponed"
 	discardedMessageKey  = "meetings.discarded"
 )
 
@@ -290,6 +291,9 @@ func (c MeetingContext) phaseTranslationKey() string {
 	}
 	if c.State.IsCancelled() {
 		return cancelledMessageKey
+	}
+	if c.State.IsPostponed() {
+		return postponedMessageKey
 	}
 	return MessageKeyByPhase[c.State.Phase]
 }

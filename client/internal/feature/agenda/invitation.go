@@ -26,7 +26,7 @@ func (svc *Service) AnswerInvitation(meetingID string, answer meeting.GiveRSVP) 
 
 func (c MeetingContext) invitation() InvitationStatus {
 	out := InvitationStatus{CanAnswer: c.State.MayRSVP(c.Me), Answer: c.State.InvitationAnswerOf(c.Me)}
-	out.CanAnswer = out.CanAnswer && c.State.Attendance.LatestEntry(c.Me).As != attendance.Present
+	out.CanAnswer = out.CanAnswer && c.State.Attendance.LatestEntry(c.Me).As != attendance.Present && !c.State.IsPostponed()
 	if c.State.Phase == meeting.Adjourned && (c.State.Starts.Before(c.Now) || c.State.Rescheduled.At.IsZero()) && out.Answer.Reply == "" {
 		out.CanAnswer = false // the invitation was for the sitting that has ended
 	}
@@ -41,7 +41,7 @@ func invitationFromSummary(m protocol.MeetingSummary) InvitationStatus {
 	case "":
 		return InvitationStatus{}
 	case protocol.RSVPNone:
-		return InvitationStatus{CanAnswer: meeting.Phase(m.Phase) == meeting.Published}
+		return InvitationStatus{CanAnswer: meeting.Phase(m.Phase) == meeting.Published && !isPostponed(m)}
 	}
 	return InvitationStatus{Answer: meeting.RSVP{Reply: meeting.RSVPReply(m.RSVP)}}
 }

@@ -127,6 +127,9 @@ func NewMeetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
 	row := MeetingRow{ID: m.ID, Title: m.Title, Kind: m.Kind, Place: m.Place, Phase: meeting.Phase(m.Phase),
 		PhaseKey: MessageKeyByPhase[meeting.Phase(m.Phase)], Starts: m.Starts, Ends: m.Ends, ItemCount: m.Items, Body: m.Body, HostUnit: m.HostUnit,
 		StartsToday: sameDay(m.Starts, now), StaleSitting: IsSittingLeftOpen(m, now), IsUnitDraft: m.IsUnitDraft, WasMoved: m.WasMoved}
+	if isPostponed(m) {
+		row.PhaseKey = postponedMessageKey
+	}
 	if m.Discarded != "" {
 		row.PhaseKey = discardedMessageKey
 	}
@@ -138,6 +141,17 @@ func NewMeetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
 	}
 	return row
 }
+
+// isPostponed is meeting.State.IsPostponed for a list entry.
+func isPostponed(m protocol.MeetingSummary) bool {
+	return meeting.Phase(m.Phase) == meeting.Published && m.Starts.IsZero() && m.WasMoved
+}
+
+// IsPostponed reports whether the meeting waits for a new date.
+func (m MeetingRow) IsPostponed() bool { return m.PhaseKey == postponedMessageKey }
+
+// IsPostponed reports whether the meeting waits for a new date.
+func (m MeetingView) IsPostponed() bool { return m.PhaseTranslationKey == postponedMessageKey }
 
 // Next returns the meeting that the user attends now or next. Without one it returns a sitting that was left open, a
 // meeting that waits for a date, or a draft, in that order. The result is zero if there is none of these.

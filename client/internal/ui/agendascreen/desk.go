@@ -104,6 +104,8 @@ func (v *Page) deskStep() pane.Step {
 		return v.stepAfterClosing()
 	case m.Phase == meeting.Draft || m.Phase == meeting.Closed:
 		return v.desk.NextStep()
+	case m.IsPostponed():
+		return pane.Step{Missing: i18n.T("desk.awaits_date")}
 	case agenda.IsSittingInProgress(m.Phase):
 		if vote := v.desk.NextStep(); vote.Run != nil && nextStep(m) != stepChair {
 			return vote

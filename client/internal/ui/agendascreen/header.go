@@ -33,7 +33,7 @@ func nextStep(m agenda.MeetingView) step {
 	switch {
 	case m.Phase == meeting.Draft && m.IsSecretary:
 		return stepPrepare
-	case m.Phase == meeting.Draft, m.Phase == meeting.Closed:
+	case m.Phase == meeting.Draft, m.Phase == meeting.Closed, m.IsPostponed():
 		return stepNone
 	case m.IsChair && !m.IsDeputyChair: // opening the sitting checks the chair in
 		return stepChair

@@ -175,7 +175,7 @@ func (a *Area) stateChips(m agenda.MeetingRow) (out []*widget.Chip) {
 	switch {
 	case m.Phase == meeting.Open:
 		out = append(out, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipPositive))
-	case m.Phase != meeting.Published && m.Phase != meeting.Closed, m.Missed, m.CancellationReason != "":
+	case m.Phase != meeting.Published && m.Phase != meeting.Closed, m.Missed, m.CancellationReason != "", m.IsPostponed():
 		out = append(out, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipNeutral))
 	}
 	if a.openingMeetingID == m.ID { // another room may be slow to answer

@@ -190,8 +190,8 @@ func (s MeetingData) drawOptionTable(d *typeset.Doc, p poll.Poll, emptyColumn st
 // DossierIndex returns the list of contents of an archive dossier. Each row has a document's number, date, subject,
 // issuer and number of pages.
 func (s MeetingData) DossierIndex(fileCode string, rows [][]string, at time.Time) decree30.Document {
-	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Số, ký hiệu", Width: 34},
-		{Title: "Ngày", Width: 25, Center: true}, {Title: "Tên loại và trích yếu", Width: 48}, {Title: "Cơ quan ban hành", Width: 28},
+	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Số, ký hiệu", Width: 31},
+		{Title: "Ngày", Width: 25, Center: true}, {Title: "Tên loại và trích yếu", Width: 53}, {Title: "Cơ quan ban hành", Width: 26},
 		{Title: "Số trang", Width: 15, Center: true}}}
 	for i, row := range rows {
 		table.Rows = append(table.Rows, append([]string{strconv.Itoa(i + 1)}, row...))

@@ -125,6 +125,16 @@ func (s *Service) Send(ctx context.Context, m Mailing) error {
 	return nil
 }
 
+// RetryNow makes all pending e-mails due.
+func (s *Service) RetryNow() {
+	s.mu.Lock()
+	for _, retry := range s.retryByEmail {
+		retry.nextAttempt = time.Time{}
+	}
+	s.mu.Unlock()
+	s.wakeUp()
+}
+
 func (s *Service) wakeUp() {
 	select {
 	case s.wakeUpSignal <- struct{}{}:

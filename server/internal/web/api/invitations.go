@@ -191,10 +191,24 @@ func (h *ReportHandler) sendInvitations(r httpx.Request, body protocol.SendInvit
 	if body.Withdraw {
 		inv.Revision = inv.Previous.Next(inv.State, true).WithMinSequence(h.Restore.MinCalendarSequence())
 	}
-	if err := h.queueInvitations(r, inv, body.ID, body.People); err != nil {
-		return out, err
+	// The queue may be sending a waiting e-mail right now, so a second one could also arrive.
+	selected := slices.DeleteFunc(slices.Clone(body.People), inv.hasCurrentEmailWaiting)
+	if len(selected) < len(body.People) {
+		h.Mail.RetryNow()
+	}
+	if len(selected) > 0 || len(body.People) == 0 {
+		if err := h.queueInvitations(r, inv, body.ID, selected); err != nil {
+			return out, err
+		}
 	}
 	return h.invitationStatus(r)
+}
+
+func (inv invitationWithDeliveries) hasCurrentEmailWaiting(id roster.PersonID) bool {
+	return slices.ContainsFunc(inv.people, func(p invite.Status) bool {
+		return p.Person == id && p.OnGuestList && p.LastDelivery.State == mailqueue.Waiting && p.LastDelivery.Address == p.Address &&
+			p.LastRevision.Cancelled == inv.Revision.Cancelled && len(inv.Revision.ChangesSince(p.LastRevision)) == 0 && !p.NeedsEmail(inv.Revision)
+	})
 }
 
 // queueInvitations queues one mailing for the recipients among selected. The caller must hold the slot of admission.Invitation.

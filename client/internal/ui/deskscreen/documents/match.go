@@ -26,9 +26,9 @@ var (
 		return regexp.MustCompile(`^(?:(?:muc|noi dung|nd|stt)[\s._-]*)?0*(\d{1,3}[a-z]?(?:\.\d{1,2}[a-z]?)?)(?:[\s._)\-:]+|$)`)
 	})
 	// documentNumberPattern matches the official reference number of a document in a file name, such as "12-ttr-stc" or
-	// "45 bc ubnd".
+	// "45 bc ubnd". A number with a dot and a space, as in "2. ttr du toan", is that of an item.
 	documentNumberPattern = sync.OnceValue(func() *regexp.Regexp {
-		return regexp.MustCompile(`^\d{1,4}[\s_.\-]*(ttr|bc|tb|kh|qd|nq|cv|gm|bb|ubnd|hdnd)(?:[\s_.\-]|$)`)
+		return regexp.MustCompile(`^\d{1,4}(?:[\s_\-]*|\.)(ttr|bc|tb|kh|qd|nq|cv|gm|bb|ubnd|hdnd)(?:[\s_.\-]|$)`)
 	})
 	// documentKindsByAbbreviation maps abbreviations to document kinds.
 	documentKindsByAbbreviation = map[string]string{"ttr": "Tờ trình", "bc": "Báo cáo", "nq": "Nghị quyết", "dtnq": "Dự thảo Nghị quyết", "qd": "Quyết định", "kh": "Kế hoạch", "pl": "Phụ lục",

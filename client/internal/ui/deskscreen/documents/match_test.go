@@ -25,6 +25,8 @@ func TestMatchFileNamesToItems(t *testing.T) {
 		norm.NFD.String("Mục 3 - Tờ trình.pdf"):      "i3",
 		"Nội dung 4.pdf":                             "i4",
 		"ND2.Tờ trình dự toán.pdf":                   "i2",
+		"2. TTr (sua).pdf":                           "i2",
+		"3 - TTr - STC.pdf":                          "",
 		"5.pdf":                                      "i5",
 		"De an chuyen doi so.pdf":                    "i4",
 		"DE_AN_CHUYEN_DOI_SO.pdf":                    "i4",
