@@ -79,8 +79,9 @@ type Word struct {
 
 // Line is a row of words on the same baseline, in reading order.
 type Line struct {
-	Words []Word `json:"words"`
-	Bold  bool   `json:"bold,omitempty"` // the whole line is bold
+	Words  []Word `json:"words"`
+	Bold   bool   `json:"bold,omitempty"`   // the whole line is bold
+	Italic bool   `json:"italic,omitempty"` // the whole line is italic
 	// LegacyEncoded means that the font has its own encoding, as pre-Unicode Vietnamese fonts do, so the extracted
 	// text differs from what is displayed.
 	LegacyEncoded bool `json:"legacy_encoded,omitempty"`

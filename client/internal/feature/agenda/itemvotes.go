@@ -37,7 +37,7 @@ func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
 		row := ItemVote{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question}
 		switch {
 		case v.State == meeting.Announced && len(v.Result.Options) > 0 && c.State.Contents[item].MatterOf(v).Counts(v.ID):
-			row.ResultAnnounced, row.Verdict, row.ResultText = true, v.Result.Verdict, v.VerdictSentence(v.Result)
+			row.ResultAnnounced, row.Verdict, row.ResultText = true, v.Result.Verdict, c.InTerms(v.VerdictSentence(v.Result))
 		case v.State == meeting.AcceptingBallots && v.Plan.InAdvance && c.State.MayVote(c.Me, item, v):
 			row.UserGaveOpinion = v.Voted.Has(c.Me) || c.HasPendingBallot(item, v.ID)
 			row.NeedsOpinion, row.Deadline = !row.UserGaveOpinion && (v.Deadline.IsZero() || c.Now.Before(v.Deadline)), v.Deadline

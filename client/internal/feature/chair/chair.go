@@ -98,7 +98,7 @@ func (c meetingContext) nextStepForPhase() Step {
 		if c.itemAfter("") == "" && len(s.Agenda) > 0 {
 			return Step{Kind: StepCloseMeeting, LabelTranslationKey: "chair.close_meeting", NeedsConfirmation: true, command: meeting.Close{}}
 		}
-		return Step{Kind: StepOpenSitting, LabelTranslationKey: "chair.open_meeting", command: meeting.OpenSitting{}}
+		return Step{Kind: StepOpenSitting, LabelTranslationKey: "chair.open_next_sitting", command: meeting.OpenSitting{}}
 	case meeting.Paused:
 		return Step{Kind: StepEndBreak, LabelTranslationKey: "chair.resume", command: meeting.ResumeSitting{}}
 	case meeting.Open:

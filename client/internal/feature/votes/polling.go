@@ -215,7 +215,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 	p, ref := v.Plan.Poll, c.VoteRef(item, v)
 	roll := c.voterRollOf(item, v)
 	out := VoteRow{VoteRef: ref, ItemNumber: c.State.ItemNumber(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, TemplateName: v.Plan.Template, Method: p.Method, Mode: p.Mode,
-		State: v.State, CloseCause: v.Cause, Threshold: v.Plan.DescribeRequiredVotes(roll), Choices: c.buildChoices(p.Options), TimeLimitSeconds: v.Plan.Seconds, VotedCount: v.Voted.Len(),
+		State: v.State, CloseCause: v.Cause, Threshold: c.InTerms(v.Plan.DescribeRequiredVotes(roll)), Choices: c.buildChoices(p.Options), TimeLimitSeconds: v.Plan.Seconds, VotedCount: v.Voted.Len(),
 		VoterCount: len(roll.Voters), Reason: v.Reason, BallotsReceived: status.view.BallotsReceived, UserManagesVote: c.userManagesVote(v), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
 	out.Order, out.DeadlineUncertain = v.Order, c.isDeadlineUncertain(v)
 	here, isKnown := status.view, status.loaded && out.UserManagesVote // others are not told who is connected
@@ -370,7 +370,7 @@ func (c meetingContext) buildVoteOnProjector(item meeting.ItemID, v meeting.Voti
 	v = v.WithCurrentRule(c.View.Roster, c.State.Body)
 	roll := c.voterRollOf(item, v)
 	out := &VoteOnProjector{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question, Mode: v.Plan.Poll.Mode, State: v.State, Choices: c.buildChoices(v.Plan.Poll.Options),
-		Threshold: v.Plan.DescribeRequiredVotes(roll), VotedCount: c.Voted(item, v).Len(), VoterCount: len(roll.Voters), AbsentCount: len(roll.Absent), EarlierRounds: v.EarlierRounds}
+		Threshold: c.InTerms(v.Plan.DescribeRequiredVotes(roll)), VotedCount: c.Voted(item, v).Len(), VoterCount: len(roll.Voters), AbsentCount: len(roll.Absent), EarlierRounds: v.EarlierRounds}
 	out.HasDeadline, out.ClosesAt = c.closingTime(v)
 	if v.State == meeting.Announced {
 		r := c.buildVoteResult(v, v.Result, v.Digest)

@@ -200,7 +200,7 @@ var electionHeadlines = map[poll.Verdict]string{poll.Passed: "vote.head.elected_
 // buildVoteResult converts a tally result to its view model.
 func (c meetingContext) buildVoteResult(v meeting.Voting, r poll.Result, digest string) VoteResult {
 	p := v.Plan.Poll
-	out := VoteResult{Grades: c.buildChoices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.VerdictHeadline(p), Sentence: v.VerdictSentence(r), RuleCitation: r.Rule.SourcePhrase(),
+	out := VoteResult{Grades: c.buildChoices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.VerdictHeadline(p), Sentence: c.InTerms(v.VerdictSentence(r)), RuleCitation: r.Rule.SourcePhrase(),
 		MemberCount: r.Members, PresentCount: r.Present, VoterCount: r.Voters, BallotCount: r.Cast, NotVotedCount: r.NotVoted, AbsentCount: r.Absent, BallotListDigest: digest, IsWrittenOpinion: v.Plan.InAdvance,
 		InvalidCount: r.InvalidBallots, CanRepeatAsNonSecret: r.Reason == poll.TiedSecret}
 	if key, ok := electionHeadlines[r.Verdict]; ok && v.Plan.Kind == meeting.Election {

@@ -48,6 +48,9 @@ func (s *Screen) placeholderContent() (icon icons.Name, title, help string) {
 		title, icon = i18n.T("state.restricted_now"), icons.Lock
 	case v.CurrentItem != "":
 		title, icon = i18n.T("chair.no_documents"), icons.FileText
+		if origin, text := s.floor.QuestionBeingAnswered(); text != "" {
+			title, help, icon = origin, text, icons.MessageSquareText
+		}
 	case len(v.Items) == 0:
 		title, icon = i18n.T("agenda.empty"), icons.List
 	case v.NextStep.Kind == chair.StepCloseMeeting:

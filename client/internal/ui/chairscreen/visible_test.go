@@ -240,3 +240,12 @@ func TestArrivalsMoveNoRow(t *testing.T) {
 		})
 	}
 }
+
+func TestEmptyPageAreaShowsTheQuestionThatIsBeingAnswered(t *testing.T) {
+	r := busySitting()
+	r.questions.Rows[0].BeingAnswered = true
+	s, _ := showConsole(t, r, theme.Options{Mode: theme.Light}, screentest.TabletSize)
+	if _, _, help := s.placeholderContent(); help != r.questions.Rows[0].Text {
+		t.Errorf("the page area says %q", help)
+	}
+}

@@ -38,6 +38,16 @@ func questionOrigin(q speakers.QuestionRow) string {
 	return i18n.T("question.from_to", q.Asker.Name, q.Addressee.Name)
 }
 
+// QuestionBeingAnswered returns who asks whom, and the text of the question. Both are "" if nobody is answering one.
+func (c *Section) QuestionBeingAnswered() (origin, text string) {
+	for _, q := range c.questionsView.Rows {
+		if q.BeingAnswered {
+			return questionOrigin(q), q.Text
+		}
+	}
+	return "", ""
+}
+
 // buildQuestions lists the unanswered questions.
 func (c *Section) buildQuestions() fyne.CanvasObject {
 	if len(c.questionsView.Rows) == 0 || !c.view.CanGiveFloor {

@@ -33,6 +33,8 @@ func stateLabel(r officialdocs.Row) (string, widget.ChipKind) {
 		return i18n.T("issuing.state_correction"), widget.ChipNeutral
 	case r.State == official.Submitted:
 		return i18n.T("issuing.state_submitted"), widget.ChipNeutral
+	case r.Step == official.StepSeal:
+		return i18n.T("issuing.to_be_sealed"), widget.ChipNeutral
 	case r.State == official.Approved && r.IsSigned:
 		return i18n.T("issuing.awaits_issue"), widget.ChipNeutral
 	case r.State == official.Approved:

@@ -250,7 +250,7 @@ func (t *tab) buildPicker() fyne.CanvasObject {
 // listState is like stateLabel, but names the pending step of an approved document. A text that nobody has touched is grey.
 func listState(r officialdocs.Row) (string, widget.ChipKind) {
 	label, kind := stateLabel(r)
-	if r.State == official.Approved {
+	if r.State == official.Approved && r.Step != official.StepSeal {
 		label = i18n.T(stages[stageOf(r)].waitingKey)
 	}
 	if r.State != "" && r.Step.NeedsAction() {

@@ -165,7 +165,7 @@ func (l *layout) fillBlanks(fills []string) error {
 			return &Refusal{protocol.CodeTextNoSpace, excerpt("", filled[i])}
 		}
 		l.cover(a)
-		l.write(a, pades.Text{Text: filled[i], Bold: l.body[i].isBold})
+		l.write(a, pades.Text{Text: filled[i], Bold: l.body[i].isBold, Italic: l.body[i].isItalic})
 	}
 	return nil
 }

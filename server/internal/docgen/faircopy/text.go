@@ -25,7 +25,7 @@ type word struct {
 	text                     string
 	page                     int // 1-based
 	left, right, top, bottom float64
-	isBold                   bool
+	isBold, isItalic         bool
 	// isForm marks a word of the letterhead, the draft label, a page number or a signature block.
 	isForm bool
 }
@@ -82,7 +82,7 @@ func rowsOf(p Page, number int) (rows []span) {
 		box := l.Box()
 		for _, w := range l.Words {
 			line = append(line, &word{text: w.Text, page: number, left: float64(w.Box.X), right: float64(w.Box.X + w.Box.W),
-				top: float64(box.Y), bottom: float64(box.Y + box.H), isBold: l.Bold})
+				top: float64(box.Y), bottom: float64(box.Y + box.H), isBold: l.Bold, isItalic: l.Italic})
 		}
 		if len(line) > 0 {
 			lines = append(lines, line)

@@ -13,20 +13,21 @@ import (
 // line, because checking every glyph would double the extraction time.
 func (o *openFile) detectLineFonts(page references.FPDF_TEXTPAGE, lines []document.Line, samples [][]int) error {
 	for i := range lines {
-		bold, legacy := true, false
+		bold, italic, legacy := true, true, false
 		for _, at := range samples[i] {
 			info, err := o.pdfium.FPDFText_GetFontInfo(&requests.FPDFText_GetFontInfo{TextPage: page, Index: at})
 			if isWasmTrap(err) {
 				return err
 			}
 			if err != nil { // a font without a name
-				bold = false
+				bold, italic = false, false
 				continue
 			}
 			bold = bold && isBoldFont(info.FontName, info.Flags)
+			italic = italic && isItalicFont(info.FontName)
 			legacy = legacy || isLegacyEncodedFont(info.FontName)
 		}
-		lines[i].Bold, lines[i].LegacyEncoded = bold, legacy
+		lines[i].Bold, lines[i].Italic, lines[i].LegacyEncoded = bold, italic, legacy
 	}
 	return nil
 }
@@ -45,6 +46,11 @@ func isBoldFont(name string, flags int) bool {
 		}
 	}
 	return false
+}
+
+func isItalicFont(name string) bool {
+	name = strings.ToLower(stripFontSubsetTag(name))
+	return strings.Contains(name, "italic") || strings.Contains(name, "oblique")
 }
 
 // isLegacyEncodedFont reports whether name is a TCVN 3 or VNI font, which put Vietnamese letters at the codes of other

@@ -91,9 +91,12 @@ func TestFonts(t *testing.T) {
 	if err := doc.OutputFileAndClose(path); err != nil {
 		t.Fatal(err)
 	}
-	var bold []bool
+	var bold, italic []bool
 	for _, l := range readText(t, newPool(t, nil), path, 1).Lines {
-		bold = append(bold, l.Bold)
+		bold, italic = append(bold, l.Bold), append(italic, l.Italic)
+	}
+	if want := []bool{false, false, true, false}; !reflect.DeepEqual(italic, want) {
+		t.Errorf("italic lines %v, want %v", italic, want)
 	}
 	if want := []bool{false, true, false, false}; !reflect.DeepEqual(bold, want) {
 		t.Errorf("bold lines %v, want %v", bold, want)

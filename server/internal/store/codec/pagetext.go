@@ -27,6 +27,7 @@ const (
 const (
 	flagBold = 1 << iota
 	flagLegacyEncoded
+	flagItalic
 )
 
 // errCorruptText means that stored page text is corrupt.
@@ -85,6 +86,9 @@ func lineFlags(l document.Line) (out byte) {
 	if l.Bold {
 		out |= flagBold
 	}
+	if l.Italic {
+		out |= flagItalic
+	}
 	if l.LegacyEncoded {
 		out |= flagLegacyEncoded
 	}
@@ -105,7 +109,7 @@ func DecodePageText(packed []byte) (text document.Text, err error) {
 	for range r.readCount() {
 		line := document.Line{Words: r.readWords()}
 		flags := r.readFlags()
-		line.Bold, line.LegacyEncoded = flags&flagBold != 0, flags&flagLegacyEncoded != 0
+		line.Bold, line.Italic, line.LegacyEncoded = flags&flagBold != 0, flags&flagItalic != 0, flags&flagLegacyEncoded != 0
 		text.Lines = append(text.Lines, line)
 	}
 	text.Links = r.readLinks()

@@ -72,6 +72,9 @@ func (m *Session) SetNotice(message string) {
 // ParticipantSummary returns the numbers of members, delegates and guests in one line.
 func (m *Session) ParticipantSummary() string {
 	v := m.View
+	if v.FormOfAddress == meeting.Deputy {
+		return i18n.T("desk.who_council", v.MemberCount, v.DelegateCount+v.GuestCount)
+	}
 	return i18n.T("desk.who", v.MemberCount, v.DelegateCount, v.GuestCount)
 }
 
