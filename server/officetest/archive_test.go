@@ -150,14 +150,14 @@ func TestIndexDoesNotCallATypedDocumentWithAnAnnexAScan(t *testing.T) { // [X5]
 		o.call(clerk, http.MethodGet, report+"/recognition", nil, &progress)
 	}
 	request := protocol.ExportRequest{Kind: protocol.ExportArchive, Meeting: dossierMeeting, Dossier: protocol.Dossier{Office: "K26", Number: "05.VP", Retention: 1},
-		Documents: []protocol.DossierDocument{{Hash: path.Base(report), Issuer: "Sở Tài chính"}}}
+		Documents: []protocol.DossierDocument{{Hash: path.Base(report), Issuer: "Sở Tài chính", Subject: "Báo cáo quý I"}}}
 	var text string
 	for name, data := range o.unzip(o.export(clerk, request)) {
 		if path.Ext(name) == ".pdf" && !bytes.Equal(data, merged) {
 			text += strings.Join(strings.Fields(o.requirePDFA(data)), " ")
 		}
 	}
-	if !strings.Contains(text, "của tài liệu ở trên") || strings.Contains(text, "của bản quét") || !strings.Contains(text, "Sở Tài chính") {
+	if !strings.Contains(text, "của tài liệu ở trên") || strings.Contains(text, "của bản quét") || !strings.Contains(text, "Sở Tài chính") || !strings.Contains(text, "Báo cáo quý I") {
 		t.Errorf("the copy and the index have: %s", text)
 	}
 }

@@ -75,6 +75,8 @@ type DossierDocument struct {
 	Number string `json:"number,omitempty"` // with its symbol, such as "12/TTr-STC"
 	Date   string `json:"date,omitempty"`   // as 2006-01-02
 	Issuer string `json:"issuer,omitempty"`
+	// Subject is the document's kind and subject in the package, if that is not Title.
+	Subject string `json:"subject,omitempty"`
 	// Confirmed is true if the fields are those of an earlier package, and false if they were read from the letterhead.
 	Confirmed bool `json:"confirmed,omitempty"`
 }
@@ -83,8 +85,9 @@ type DossierDocument struct {
 func (d DossierDocument) IsValid() bool {
 	_, isNumber := text.CleanLine(d.Number, 0, MaxDossierNumber)
 	_, isIssuer := text.CleanLine(d.Issuer, 0, MaxDossierIssuer)
+	_, isSubject := text.CleanLine(d.Subject, 0, MaxDossierSubject)
 	day, _ := time.Parse(time.DateOnly, d.Date)
-	return len(d.Hash) == 64 && isNumber && isIssuer && (d.Date == "" || day.Year() >= 1945 && day.Year() <= 2200)
+	return len(d.Hash) == 64 && isNumber && isIssuer && isSubject && (d.Date == "" || day.Year() >= 1945 && day.Year() <= 2200)
 }
 
 // ArchiveContents is what the caller checks before an archive package is made. It includes the restricted items that they may see.
@@ -121,6 +124,7 @@ const (
 	MaxDossierDocuments = 300
 	MaxDossierNumber    = 50  // runes
 	MaxDossierIssuer    = 200 // runes
+	MaxDossierSubject   = 500 // runes
 )
 
 // ValidDossierCode reports whether s is 1 to MaxDossierCode ASCII letters, digits, dots and hyphens.

@@ -367,7 +367,7 @@ func TestUploadShowsProgressAndFailure(t *testing.T) {
 	secretary.MeetingAdmin.AttachFile(id, item, admin.File{Name: "gone.pdf", Size: 9, Open: func() (io.ReadCloser, error) { return nil, errors.New("gone") }})
 	secretary.waitFor("a file that cannot be read", func() bool {
 		u := secretary.MeetingAdmin.MeetingEditorView(id).Uploads
-		return len(u) == 1 && u[0].Stage == admin.UploadFailed && u[0].ErrorCode == session.CodeOther
+		return len(u) == 1 && u[0].Stage == admin.UploadFailed && u[0].ErrorCode == session.CodeFileUnreadable
 	})
 }
 

@@ -110,8 +110,14 @@ func (j *Job) checkSignatureSupport(ctx context.Context, e dossierEntry) error {
 func (j *Job) addConfirmedFacts(e *dossierEntry) {
 	for _, d := range j.ExportRequest.Documents {
 		if d.Hash == e.hash {
-			number, _ := text.CleanLine(d.Number, 0, protocol.MaxDossierNumber) // checkDossier has checked both
+			number, _ := text.CleanLine(d.Number, 0, protocol.MaxDossierNumber) // checkDossier has checked all
 			e.Issuer, _ = text.CleanLine(d.Issuer, 0, protocol.MaxDossierIssuer)
+			if subject, _ := text.CleanLine(d.Subject, 0, protocol.MaxDossierSubject); subject != "" {
+				if e.Kind == e.Subject { // the title stood in for an unknown kind
+					e.Kind = subject
+				}
+				e.Subject = subject
+			}
 			e.Number, e.Symbol = splitNumber(number)
 			e.Date = official.Number{Date: d.Date}.Day()
 		}

@@ -197,6 +197,8 @@ func (d *decision) startItem(c SetItemState) error {
 	if known && content.Shown.Page == 0 && len(content.Documents) > 0 {
 		first := content.Documents[0]
 		d.emit(c.Item, PageShown{PageRef{first.ID, first.LatestVersion().Number, 1}})
+	} else {
+		d.presentLatestVersion(c.Item, content.Shown.Document)
 	}
 	return nil
 }

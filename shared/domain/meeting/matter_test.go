@@ -183,6 +183,18 @@ func TestRoomSeesTheVersionThatItVotesOn(t *testing.T) {
 	}
 }
 
+func TestItemStartsAgainWithTheLatestVersion(t *testing.T) {
+	s := matterScript{newOpenMeeting(t), t}
+	s.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: chair})
+	s.mustDo(t, chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "annex", Version: 1, Page: 1}})
+	s.accept(replaceAnnex("c"))
+	s.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Suspended})
+	s.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+	if shown := s.state.Contents["alpha"].Shown; shown != (meeting.PageRef{Document: "annex", Version: 2, Page: 1}) {
+		t.Errorf("the room sees %+v", shown)
+	}
+}
+
 func TestApprovalNeedsNoResolution(t *testing.T) { // [Q18]
 	for kind, want := range map[meeting.VoteKind]bool{meeting.Approval: false, meeting.Adoption: true} {
 		s := matterScript{newOpenMeeting(t), t}

@@ -126,9 +126,16 @@ func (d *decision) showVoteQuestion(c PoseVote) error {
 // presentVotedVersion replaces a presented older version of the vote's document, so that nobody votes on a text that the
 // room does not see.
 func (d *decision) presentVotedVersion(item ItemID, v Voting) {
+	if !v.Plan.InAdvance {
+		d.presentLatestVersion(item, v.Plan.About.Document)
+	}
+}
+
+// presentLatestVersion does nothing unless an older version of the document is presented.
+func (d *decision) presentLatestVersion(item ItemID, id DocumentID) {
 	shown := d.state.Contents[item].Shown
-	doc, ok := d.state.Contents[item].Document(v.Plan.About.Document)
-	if latest := doc.LatestVersion(); ok && !v.Plan.InAdvance && shown.Document == doc.ID && shown.Version != latest.Number {
+	doc, ok := d.state.Contents[item].Document(id)
+	if latest := doc.LatestVersion(); ok && shown.Document == doc.ID && shown.Version != latest.Number {
 		d.emit(item, PageShown{PageRef{doc.ID, latest.Number, min(shown.Page, latest.Pages)}})
 	}
 }

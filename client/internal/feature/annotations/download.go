@@ -21,7 +21,7 @@ func (svc *Service) Download(meetingID string, variant session.DownloadVariant, 
 	svc.device.Go(func() {
 		err := login.Session.Server().Download(login.Context, ref.Download(variant), file)
 		if closed := file.Close(); err == nil && closed != nil {
-			err = &session.Error{Code: session.CodeFileUnreadable, Err: closed}
+			err = &session.Error{Code: session.CodeOther, Err: closed}
 		}
 		done(err)
 	})

@@ -108,14 +108,14 @@ func downloadOne(ctx context.Context, doc documentToDownload, folder DownloadFol
 	}
 	file, err := folder.Create(doc.fileName)
 	if err != nil {
-		return &session.Error{Code: session.CodeFileUnreadable, Detail: doc.fileName, Err: err}
+		return &session.Error{Code: session.CodeOther, Detail: doc.fileName, Err: err}
 	}
 	if err := fetch(ctx, doc.ref.Download(session.WithPrivateNotes), file); err != nil {
 		file.Discard()
 		return err
 	}
 	if err := file.Close(); err != nil {
-		return &session.Error{Code: session.CodeFileUnreadable, Detail: doc.fileName, Err: err}
+		return &session.Error{Code: session.CodeOther, Detail: doc.fileName, Err: err}
 	}
 	return nil
 }

@@ -149,6 +149,9 @@ func (v *Page) proceedingsStep(labelKey, missing string) pane.Step {
 	case own == stepChair, own == stepCheckIn && !v.Shell.ShowsTables():
 		return pane.Step{}
 	case v.tab == TabProceedings && own == stepNone && !agenda.IsSittingInProgress(v.view.Phase) && v.view.CancellationReason == "":
+		if v.view.Phase == meeting.Adjourned {
+			return pane.Step{Missing: i18n.T("desk.awaits_next_sitting")}
+		}
 		return pane.Step{Missing: i18n.T("desk.awaits_opening")}
 	case v.tab == TabProceedings:
 		return pane.Step{}

@@ -153,6 +153,9 @@ func (v *memberPage) Draw() fyne.CanvasObject {
 	if len(objects) == 0 {
 		objects = append(objects, secondaryText(i18n.T("consultation.not_answered")))
 	}
+	if m.HasLeft {
+		objects = slices.Insert(objects, 0, fyne.CanvasObject(widget.NewText(i18n.T("consultation.left"), widget.StyleStrong)))
+	}
 	switch {
 	case !managesMembers(v.view):
 	case !m.HasLeft:

@@ -167,7 +167,9 @@ func TestRemovedLeaderCanRejoin(t *testing.T) {
 	h.MustExecute(consultationtest.Secretary, meeting.RemoveParticipant{Person: consultationtest.Leader})
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), fyne.NewSize(800, 1600))
 	open(s)
-	s.Tap("Nguyễn Văn Hùng")
+	if s.Tap("Nguyễn Văn Hùng"); !s.ShowsText(i18n.T("consultation.left")) {
+		t.Error("the page does not say that the member has left")
+	}
 	s.Tap(i18n.T("consultation.rejoin"))
 	if p := h.State.People[consultationtest.Leader]; !p.Member || !p.HasRole(meeting.Chair) {
 		t.Errorf("%+v", p)

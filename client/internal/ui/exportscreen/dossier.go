@@ -3,6 +3,7 @@
 package exportscreen
 
 import (
+	"cmp"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -65,9 +66,9 @@ func (t *tab) showArchiveForm(contents protocol.ArchiveContents) {
 	f.Open(i18n.T("export.archive"), i18n.T("export.save_archive"), append(objects, fields...)...)
 }
 
-// addDocumentFields adds the number, date and issuer of each document to a form. values returns them as the user has left them.
+// addDocumentFields adds the number, date, issuer and subject of each document to a form. values returns them as the user has left them.
 func addDocumentFields(f *form.Form, documents []protocol.DossierDocument) (objects []fyne.CanvasObject, values func() []protocol.DossierDocument) {
-	inputs := make([]struct{ number, date, issuer *form.Input }, len(documents))
+	inputs := make([]struct{ number, date, issuer, subject *form.Input }, len(documents))
 	for i, d := range documents {
 		if i == 0 {
 			objects = append(objects, widget.Divider(), widget.NewText(i18n.T("export.documents"), widget.StyleHeading),
@@ -80,17 +81,21 @@ func addDocumentFields(f *form.Form, documents []protocol.DossierDocument) (obje
 		in.number = f.AddInput(i18n.T("export.document_number"), "", d.Number, false, protocol.MaxDossierNumber)
 		in.date = f.AddInput(i18n.T("export.document_date"), "", shownDate, false, len("00/00/0000"))
 		in.issuer = f.AddInput(i18n.T("export.document_issuer"), "", d.Issuer, false, protocol.MaxDossierIssuer)
+		in.subject = f.AddInput(i18n.T("export.document_subject"), "", cmp.Or(d.Subject, d.Title), false, protocol.MaxDossierSubject)
 		in.date.Validate = func(text string) string {
 			if (protocol.DossierDocument{Hash: d.Hash, Date: isoDate(text)}).IsValid() {
 				return ""
 			}
 			return i18n.T("desk.date_bad")
 		}
-		objects = append(objects, widget.NewText(d.Title, widget.StyleStrong), form.NewFieldPair(in.number.Field, in.date.Field), in.issuer.Field)
+		objects = append(objects, widget.NewText(d.Title, widget.StyleStrong), form.NewFieldPair(in.number.Field, in.date.Field), in.issuer.Field, in.subject.Field)
 	}
 	return objects, func() (out []protocol.DossierDocument) {
 		for i, in := range inputs {
 			out = append(out, protocol.DossierDocument{Hash: documents[i].Hash, Number: in.number.Value(), Date: isoDate(in.date.Value()), Issuer: in.issuer.Value()})
+			if subject := in.subject.Value(); subject != documents[i].Title {
+				out[i].Subject = subject
+			}
 		}
 		return out
 	}

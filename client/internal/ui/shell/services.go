@@ -2,6 +2,7 @@ package shell
 
 import (
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/pane"
 )
 
@@ -24,6 +25,7 @@ type DeviceService interface {
 
 // AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
+	Meetings() agenda.MeetingsView
 	CurrentUser() device.PersonRow
 	DismissRestoreReport()
 }

@@ -65,18 +65,19 @@ type Shell struct {
 	lastDrawnModel any                // model of the top view when it was last drawn; nil forces a redraw
 	coveredModel   any                // see refreshCoveredView
 
-	frame              *frame
-	footer             *pane.Component
-	pagesWithPrompts   *fyne.Container
-	noticeSummary      *widget.NoticeSummary
-	toast              *widget.Toast
-	toastTimer         *time.Timer
-	toastHasAction     bool
-	layers             *fyne.Container // the frame, the summary of notices, the tooltip and the ballot overlay
-	promptColumn       *fyne.Container // the footer and the prompts
-	prompts            []func()        // each updates one prompt
-	unencryptedWarning *widget.Banner  // nil if the connection is encrypted
-	ballotOverlay      BallotOverlay   // nil in projector mode
+	frame               *frame
+	footer              *pane.Component
+	pagesWithPrompts    *fyne.Container
+	noticeSummary       *widget.NoticeSummary
+	toast               *widget.Toast
+	toastTimer          *time.Timer
+	toastHasAction      bool
+	awaitedConfirmation *string         // see ShowSent
+	layers              *fyne.Container // the frame, the summary of notices, the tooltip and the ballot overlay
+	promptColumn        *fyne.Container // the footer and the prompts
+	prompts             []func()        // each updates one prompt
+	unencryptedWarning  *widget.Banner  // nil if the connection is encrypted
+	ballotOverlay       BallotOverlay   // nil in projector mode
 
 	ctx                 context.Context
 	cancel              context.CancelFunc
@@ -161,9 +162,10 @@ func (s *Shell) Update() {
 	}
 	clock.Reset()
 	if stage := s.services.Device.Stage(); stage != s.signInStage || len(s.viewStack) == 0 {
-		s.signInStage = stage
+		s.signInStage, s.awaitedConfirmation = stage, nil
 		s.resetStack()
 	}
+	s.confirmIfAnswered() // first, so that the toast of a refusal replaces it
 	if s.signInStage == device.StageSignedIn {
 		if s.router.LockIfIdle() {
 			return

@@ -15,6 +15,8 @@ import (
 const (
 	toastDuration           = 6 * time.Second
 	toastWithActionDuration = 20 * time.Second
+	// answerTimeout is much shorter than the time in which a session notices a lost network.
+	answerTimeout = 2 * time.Second
 )
 
 // ShowToast shows a temporary hint or warning over the screen, replacing the previous toast.
@@ -31,17 +33,35 @@ func (s *Shell) ShowSuccessWithAction(text, actionLabel string, action func()) {
 	})
 }
 
-// ShowSent confirms a command with the text of translationKey. Without a connection, it says instead that the command
-// will be sent later.
+// ShowSent confirms a command with the text of translationKey, once the server has answered. Without a connection, or
+// without an answer within answerTimeout, it says instead that the command will be sent later.
 func (s *Shell) ShowSent(status agenda.Status, translationKey string, args ...any) {
-	kind := widget.BannerSuccess
+	showUnsent := func() { s.showToast(widget.BannerOffline, i18n.T("state.will_send"), "", nil) }
 	if status.ConnState != session.ConnLive {
-		kind = widget.BannerOffline
+		showUnsent()
+		return
 	}
-	s.showToast(kind, i18n.T(status.ConfirmationMessageKey(translationKey), args...), "", nil)
+	text := i18n.T(translationKey, args...)
+	s.awaitedConfirmation = &text
+	if s.confirmIfAnswered(); s.awaitedConfirmation != nil {
+		time.AfterFunc(answerTimeout, func() {
+			mainthread.Do(func() {
+				if s.awaitedConfirmation == &text && !s.IsClosed() {
+					showUnsent()
+				}
+			})
+		})
+	}
+}
+
+func (s *Shell) confirmIfAnswered() {
+	if s.awaitedConfirmation != nil && s.services.Agenda.Meetings().Status.PendingCommands == 0 {
+		s.ShowSuccess(*s.awaitedConfirmation)
+	}
 }
 
 func (s *Shell) showToast(kind widget.BannerKind, text, actionLabel string, action func()) {
+	s.awaitedConfirmation = nil
 	if kind == widget.BannerSuccess && s.signInStage == device.StageLocked {
 		return // a download that ends after the lock must not offer its file
 	}

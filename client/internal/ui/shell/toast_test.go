@@ -2,8 +2,11 @@ package shell_test
 
 import (
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
@@ -43,5 +46,27 @@ func TestLockAndSignOutRemoveToastAndMenu(t *testing.T) {
 		if s.ShowSuccess("nhan-su.pdf"); stage == device.StageLocked && s.ShowsText("nhan-su.pdf") {
 			t.Error("the lock screen shows a late result")
 		}
+	}
+}
+
+func TestCommandIsConfirmedOnlyAfterTheServersAnswer(t *testing.T) {
+	for _, isAnswered := range []bool{true, false} {
+		synctest.Test(t, func(t *testing.T) {
+			f := screentest.SignedInFake()
+			f.MeetingsView.Status.PendingCommands = 1
+			s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+			if s.ShowSent(f.MeetingsView.Status, "question.thanks"); s.ShowsText(i18n.T("question.thanks")) {
+				t.Error("confirmed before the answer")
+			}
+			if isAnswered {
+				f.MeetingsView.Status.PendingCommands = 0
+				s.Update()
+			}
+			for end := time.Now().Add(3 * time.Second); s.RunOneQueuedFunc(time.Until(end)); {
+			}
+			if s.ShowsText(i18n.T("question.thanks")) != isAnswered || s.ShowsText(i18n.T("state.will_send")) == isAnswered {
+				t.Errorf("wrong message; answered: %v", isAnswered)
+			}
+		})
 	}
 }

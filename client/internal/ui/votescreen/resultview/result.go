@@ -102,7 +102,8 @@ func buildOptionCountLines(result votes.VoteResult, largeText bool) []fyne.Canva
 		head = append(head, widget.NewText(strconv.Itoa(o.VoteCount), figure))
 		lines = append(lines, widget.Column(4, widget.Row(10, stretch, head...), bar))
 	}
-	return []fyne.CanvasObject{widget.Column(12, lines...)}
+	turnout := widget.NewText(i18n.T("vote.turnout", result.BallotCount, result.VoterCount), widget.StyleSecondary)
+	return []fyne.CanvasObject{widget.Column(12, append(lines, turnout)...)}
 }
 
 // buildGradeResultLines shows each person's grades as a bar, with their consequence. On the projector, one legend at
