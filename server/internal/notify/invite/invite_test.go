@@ -254,7 +254,7 @@ Nội dung 2: Quy hoạch ven sông
 Nội dung 3
 
 Giấy mời và chương trình ở tệp PDF kèm theo.
-Đề nghị đọc tài liệu và xác nhận dự họp trong ứng dụng Phòng họp không giấy.
+Đề nghị đọc tài liệu và xác nhận dự họp trong ứng dụng Phòng họp không giấy. Nếu chưa dùng ứng dụng, đề nghị trả lời thư này.
 
 Ủy ban nhân dân thành phố Hải Lam`
 	if got := strings.ReplaceAll(email.Text, m.Title, "Phiên họp"); got != want {
