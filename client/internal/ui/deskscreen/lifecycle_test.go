@@ -4,9 +4,12 @@ import (
 	"slices"
 	"testing"
 
+	"fyne.io/fyne/v2"
+
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/uitest"
@@ -91,6 +94,18 @@ func TestRescheduleWarnsOfConflictAndShowsWhoWasNotified(t *testing.T) {
 		b.Host.Refresh()
 		if !b.ShowsText(i18n.N("emails.old_count", 1)) || !b.ShowsText(i18n.T("emails.kind.old")) {
 			t.Error("the holder of an old invitation is not shown")
+		}
+	})
+}
+
+func TestChoosingAReasonDoesNotMoveTheDate(t *testing.T) {
+	suite.Run(t, desktest.ReschedulableMeetingView(), func(b harness) {
+		b.PressMenuItem(pageMenu, i18n.T("schedule.move"))
+		positionOf := fyne.CurrentApp().Driver().AbsolutePositionForObject
+		before := positionOf(b.TextFieldAt(2))
+		desktest.FindAll[*form.Suggestion](b.Canvas)[0].Tapped(nil)
+		if now := positionOf(b.TextFieldAt(2)); now != before || b.TextFieldAt(0).Text() != i18n.T("schedule.reason_chair") {
+			t.Errorf("the date moved from %v to %v; the reason is %q", before, now, b.TextFieldAt(0).Text())
 		}
 	})
 }

@@ -25,7 +25,7 @@ func (mf *Forms) NewDetailsForms(m *meetingedit.Session) *DetailsForms {
 func (d *DetailsForms) openDiscardForm() {
 	f := form.New(d.forms.host, "discard", d.meeting.ID)
 	reason := f.AddInput(i18n.T("discard.reason"), i18n.T("discard.reason_hint"), "", true, meeting.MaxReason)
-	f.AddSuggestions(reason, []string{i18n.T("discard.twice"), i18n.T("discard.not_held"), i18n.T("discard.mistake")})
+	reason.ShowPresets(i18n.T("discard.twice"), i18n.T("discard.not_held"), i18n.T("discard.mistake"))
 	f.Save = func() error {
 		// Not queued while offline, because a colleague might edit the draft before the command arrives.
 		d.forms.host.Send(session.Command(d.meeting.ID, meeting.Discard{Reason: reason.Value()}), f.BeginRequest(func() { d.meeting.RefusalCode = "" }))

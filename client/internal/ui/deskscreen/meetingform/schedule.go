@@ -109,7 +109,7 @@ func (x *meetingFields) watchConflicts(mf *Forms, meetingID, chairsFromID string
 // addReasonInput adds the field for the reason that the invitees will read.
 func addReasonInput(f *form.Form) *form.Input {
 	reason := f.AddInput(i18n.T("schedule.reason"), "", "", true, meeting.MaxScheduleReason)
-	f.AddSuggestions(reason, []string{i18n.T("schedule.reason_chair"), i18n.T("schedule.reason_clash"), i18n.T("schedule.reason_documents"), i18n.T("schedule.reason_weather")})
+	reason.ShowPresets(i18n.T("schedule.reason_chair"), i18n.T("schedule.reason_clash"), i18n.T("schedule.reason_documents"), i18n.T("schedule.reason_weather"))
 	return reason
 }
 
@@ -155,6 +155,7 @@ func (d *DetailsForms) OpenRescheduleForm(onRescheduled func()) {
 			in.Field.SetText("")
 		}
 	})
-	f.Open(i18n.T("schedule.move"), i18n.T("schedule.move_submit"), widget.NewText(d.meeting.View.Title, widget.StyleHeading), widget.NewText(i18n.T("schedule.move_help"), widget.StyleSecondary),
-		pane.EqualColumnsOrStack(theme.Gap, 320, reason.Object(), x.place.Object()), x.timeFields(), x.conflicts.Object(), widget.NewWrappingRow(theme.Gap, noDate))
+	f.Open(i18n.T("schedule.move"), i18n.T("schedule.move_submit"), widget.NewText(d.meeting.View.Title, widget.StyleHeading),
+		pane.EqualColumnsOrStack(theme.Gap, 320, reason.Object(), x.place.Object()), x.timeFields(), x.conflicts.Object(), widget.NewWrappingRow(theme.Gap, noDate),
+		widget.NewText(i18n.T("schedule.move_help"), widget.StyleSecondary))
 }

@@ -22,7 +22,7 @@ type Input struct {
 	Validate func(string) string
 	// Normalize reformats a valid text when the focus moves to another field. It may be nil.
 	Normalize func(string) string
-	// Suggestions are shown below the field and refreshed by UpdateSuggestions. Both are nil if the field has none.
+	// Suggestions are shown below the field and refreshed by UpdateSuggestions. Either may be nil.
 	Suggestions       *pane.Component
 	UpdateSuggestions func()
 }

@@ -71,20 +71,7 @@ func (f *Form) AddSuggestions(in *Input, list []string) {
 		if f.FocusedInput == in {
 			found = matchSuggestions(list, in.Field.Text())
 		}
-		built := in.Suggestions.RebuildIfChanged(found, func() fyne.CanvasObject {
-			var chips []fyne.CanvasObject
-			for _, text := range found {
-				chips = append(chips, newSuggestion(text, func() {
-					in.Field.SetTextAndMoveToEnd(text)
-					pane.Focus(in.Field, in.Field.Focusable())
-				}))
-			}
-			if len(chips) == 0 {
-				return nil
-			}
-			return widget.NewWrappingRow(8, chips...)
-		})
-		if built {
+		if in.showSuggestions(found) {
 			f.Refresh()
 		}
 	}
@@ -93,6 +80,30 @@ func (f *Form) AddSuggestions(in *Input, list []string) {
 		show()
 		f.ScheduleAutosave()
 	}
+}
+
+// ShowPresets shows a few ready answers below the field. Unlike those of AddSuggestions, they always stay, so that
+// choosing one does not move the rest of the form.
+func (in *Input) ShowPresets(answers ...string) {
+	in.Suggestions = pane.NewComponent()
+	in.showSuggestions(answers)
+}
+
+// showSuggestions reports whether the suggestions changed.
+func (in *Input) showSuggestions(list []string) bool {
+	return in.Suggestions.RebuildIfChanged(list, func() fyne.CanvasObject {
+		var chips []fyne.CanvasObject
+		for _, text := range list {
+			chips = append(chips, newSuggestion(text, func() {
+				in.Field.SetTextAndMoveToEnd(text)
+				pane.Focus(in.Field, in.Field.Focusable())
+			}))
+		}
+		if len(chips) == 0 {
+			return nil
+		}
+		return widget.NewWrappingRow(8, chips...)
+	})
 }
 
 // onFocus records which field has the focus, because only that field shows suggestions. When the focus moves, onFocus
