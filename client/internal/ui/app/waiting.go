@@ -11,6 +11,9 @@ import (
 func (a *App) Footer() (model any, build func() fyne.CanvasObject) {
 	var entries []waitingbar.Entry
 	w := a.agenda.WaitingForChair()
+	if page, ok := a.Shell.TopView().(interface{ ShowsDraftConclusion(meetingID string) bool }); ok && page.ShowsDraftConclusion(w.Meeting) {
+		w.DraftConclusions = max(0, w.DraftConclusions-1)
+	}
 	shownByView := isConsoleOf(a.Shell.TopView(), w.Meeting) && a.Shell.Host.Stack.Depth() == 0
 	if w.Meeting != "" && !shownByView && !a.Shell.Options.ShowProjectorView {
 		entries = waitingbar.Entries(w, len(a.Requests.Requests.Announcements(w.Meeting)))

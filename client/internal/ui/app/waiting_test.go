@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/ui/app"
 	"phonghop/client/internal/ui/screentest"
@@ -31,5 +32,18 @@ func TestChairSeesWhatWaitsOnEveryScreen(t *testing.T) {
 	s.AssertScreenshot("waiting-item-phone")
 	if screentest.FindAll[*waitingbar.Bar](s)[0].Tapped(nil); s.TopViewTypeName() != "*readerscreen.Page" {
 		t.Error("a tap does not open the console")
+	}
+}
+
+func TestOpenConclusionIsNotListedAsWaiting(t *testing.T) {
+	for drafts, wantBars := range map[int]int{1: 0, 2: 1} {
+		f := screentest.FakeWithConclusion("Thống nhất.")
+		f.ConclusionView.CanApprove = true
+		f.ReaderView.Waiting = agenda.WaitingForChair{Meeting: "m", DraftConclusions: drafts}
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+		screentest.ScreensOf[*app.App](s).Minutes.OpenConclusion("m", "i2")
+		if got := len(screentest.FindAll[*waitingbar.Bar](s)); got != wantBars {
+			t.Errorf("%d drafts: %d bars, want %d", drafts, got, wantBars)
+		}
 	}
 }

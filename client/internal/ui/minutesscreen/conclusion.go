@@ -60,6 +60,11 @@ type conclusionPage struct {
 
 func (v *conclusionPage) Title() string { return i18n.T("conclusion.title") }
 
+// ShowsDraftConclusion reports whether the page shows a conclusion of the meeting that the user can approve.
+func (v *conclusionPage) ShowsDraftConclusion(meetingID string) bool {
+	return v.meetingID == meetingID && v.Conclusions.Conclusion(v.meetingID, v.item).CanApprove // Model is called later
+}
+
 type conclusionModel struct {
 	View     conclusions.View
 	Tasks    any
