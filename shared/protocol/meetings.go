@@ -125,6 +125,8 @@ type (
 		IsUnitDraft bool `json:"is_unit_draft,omitempty"`
 		// WasMoved means that the time or the place has changed since publication.
 		WasMoved bool `json:"was_moved,omitempty"`
+		// IsPostponed means that the published meeting has lost its date, and has no new one yet ([C39]).
+		IsPostponed bool `json:"is_postponed,omitempty"`
 		// Discarded is the reason why the draft was deleted, or empty.
 		Discarded string `json:"discarded,omitempty"`
 		// Cancelled is the reason why the meeting was called off, or empty. Phase is then "closed".

@@ -226,9 +226,22 @@ func TestNewDateAfterPostponementMovesAwaitedSubmissions(t *testing.T) { // [C39
 		if c.dueMeanwhile != "" {
 			w.mustDo(t, secretary, meeting.RequestSubmission{Item: "gamma", From: member, Due: c.dueMeanwhile})
 		}
+		w.mustDo(t, secretary, meeting.Reschedule{Place: "Hội trường B", Reason: "Sửa hội trường"})
+		if !w.state.IsPostponed() || w.state.Rescheduled.PostponementReason != "Bão" {
+			t.Errorf("%s: a new place changed the postponement", name)
+		}
 		w.mustDo(t, secretary, meeting.Reschedule{Starts: meetingStartTime.AddDate(0, 0, 14), Reason: "Hết bão"})
 		if got := w.state.Secretariat["gamma"].SubmissionRequest.Due; got != c.want {
 			t.Errorf("%s: due %s, want %s", name, got, c.want)
 		}
+	}
+}
+
+func TestMeetingThatNeverHadADateIsNotPostponedByANewPlace(t *testing.T) { // [C39]
+	w := newDraftMeeting(t)
+	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: w.state.Title}})
+	w.mustDo(t, secretary, meeting.Publish{})
+	if w.mustDo(t, secretary, meeting.Reschedule{Place: "Hội trường B", Reason: "Sửa hội trường"}); w.state.IsPostponed() {
+		t.Error("the meeting counts as postponed")
 	}
 }

@@ -25,21 +25,24 @@ func (Reschedule) Kind() string { return "meeting.reschedule" }
 // RescheduleRecord records the latest change of time or venue after publication.
 type RescheduleRecord struct {
 	At time.Time `json:"at"`
-	// Starts, Ends and Place are the meeting's time and venue before the change.
+	// Starts, Ends and Place are the meeting's time and venue before the change. While it is postponed, Starts and Ends
+	// stay the last time that it had.
 	Starts time.Time `json:"starts,omitzero"`
 	Ends   time.Time `json:"ends,omitzero"`
 	Place  string    `json:"place,omitempty"`
 	// Reason is empty if the change was made with Describe.
 	Reason string `json:"reason,omitempty"`
+	// PostponedAt is when the meeting lost its date. It is zero if the meeting has a date, or never had one.
+	PostponedAt time.Time `json:"postponed_at,omitzero"`
+	// PostponementReason is the Reason that was given then.
+	PostponementReason string `json:"postponement_reason,omitempty"`
 }
 
 // AwaitsSitting reports whether the meeting is published or adjourned, which is when it can be rescheduled.
 func (s State) AwaitsSitting() bool { return s.Phase == Published || s.Phase == Adjourned }
 
-// IsPostponed reports whether a published meeting was rescheduled, and has no date.
-func (s State) IsPostponed() bool {
-	return s.Phase == Published && s.Starts.IsZero() && !s.Rescheduled.At.IsZero()
-}
+// IsPostponed reports whether a published meeting has lost its date, and has no new one yet.
+func (s State) IsPostponed() bool { return s.Phase == Published && !s.Rescheduled.PostponedAt.IsZero() }
 
 func (desc Description) hasSameSchedule(o Description) bool {
 	return desc.Starts.Equal(o.Starts) && desc.Ends.Equal(o.Ends) && (desc.Place == o.Place || desc.Hall != "" && desc.Hall == o.Hall)
@@ -113,7 +116,7 @@ func (d *decision) moveSubmissionDeadlines(newStart time.Time) {
 	shift, today := dateInVietnam(newStart).Sub(dateInVietnam(oldStart)), dateInVietnam(d.now)
 	for _, id := range d.state.Agenda {
 		request := d.state.Secretariat[id].SubmissionRequest
-		if wasPostponed && request.At.After(d.state.Rescheduled.At) {
+		if wasPostponed && request.At.After(d.state.Rescheduled.PostponedAt) {
 			continue
 		}
 		due, err := time.Parse(time.DateOnly, request.Due)
@@ -167,10 +170,10 @@ func dateInVietnam(t time.Time) time.Time {
 // stores the previous values in Rescheduled, so that invitees can see the change. It drops check-ins that are too
 // early for the new start, because those people would otherwise appear as present and could not check in again.
 func (s State) applyNewDescription(b Described, at time.Time) State {
-	if old := s.Description; s.Exists() && s.Phase != Draft && !old.hasSameSchedule(b.Description) {
-		s.Rescheduled = RescheduleRecord{At: at, Starts: old.Starts, Ends: old.Ends, Place: old.Place, Reason: b.Reason}
+	if s.Exists() && s.Phase != Draft && !s.hasSameSchedule(b.Description) {
+		s.Rescheduled = s.rescheduleRecord(b, at)
 	}
-	if b.Reason != "" && !b.Starts.Equal(s.Starts) { // events without a reason may be old, and must replay as before
+	if b.Reason != "" && !b.Starts.Equal(s.Starts) { // only Reschedule drops check-ins ([C39])
 		s.Attendance = s.recentAttendance(b.Starts)
 		if b.Starts.IsZero() {
 			s.Attendance = nil
@@ -178,4 +181,15 @@ func (s State) applyNewDescription(b Described, at time.Time) State {
 	}
 	s.Description = b.Description
 	return s
+}
+
+func (s State) rescheduleRecord(b Described, at time.Time) RescheduleRecord {
+	r := RescheduleRecord{At: at, Starts: s.Starts, Ends: s.Ends, Place: s.Place, Reason: b.Reason}
+	if b.Starts.IsZero() && s.Starts.IsZero() {
+		r = s.Rescheduled
+		r.At, r.Place, r.Reason = at, s.Place, b.Reason
+	} else if b.Starts.IsZero() {
+		r.PostponedAt, r.PostponementReason = at, b.Reason
+	}
+	return r
 }

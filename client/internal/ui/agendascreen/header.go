@@ -195,8 +195,8 @@ func scheduleText(m agenda.MeetingView) string {
 		if m.Phase != meeting.Published && !agenda.IsSittingInProgress(m.Phase) {
 			phase = i18n.T(m.PhaseTranslationKey)
 		}
-	case m.Starts.IsZero():
-		change = i18n.Join(": ", i18n.T("schedule.postponed"), moved.Reason)
+	case m.Starts.IsZero() && !moved.Starts.IsZero():
+		change = i18n.Join(": ", i18n.T("schedule.postponed"), moved.PostponementReason)
 	default:
 		change = i18n.Join(": ", i18n.T("schedule.moved"), moved.Reason)
 	}

@@ -155,7 +155,7 @@ func (inv Invitation) withdrawalText(held Revision) string {
 
 func (inv Invitation) postponementText(planned time.Time) string {
 	return inv.Data.Issuer() + " thông báo hoãn " + inv.Data.Meeting.Title + formatDateTime(" dự kiến ", inv.Data, planned) + "." +
-		sentence(" Lý do: ", inv.State.Rescheduled.Reason) + " Thời gian họp sẽ được thông báo sau."
+		sentence(" Lý do: ", inv.State.Rescheduled.PostponementReason) + " Thời gian họp sẽ được thông báo sau."
 }
 
 func nameWithPosition(p meeting.Participant) string {

@@ -116,7 +116,9 @@ func emailsOfEventfulMeeting(t *testing.T) (emails []mailqueue.Email, f *sending
 			f.state.Starts, f.state.Ends = planned.AddDate(0, 0, 7), time.Time{}
 			f.state.Rescheduled = meeting.RescheduleRecord{Starts: planned, Reason: "Chủ tịch đi công tác."}
 		},
-		func() { f.state.Starts, f.state.Rescheduled.Reason = time.Time{}, "Chờ ý kiến của tỉnh" },
+		func() {
+			f.state.Starts, f.state.Rescheduled.PostponementReason = time.Time{}, "Chờ ý kiến của tỉnh"
+		},
 		func() { f.state.Starts = planned.AddDate(0, 0, 14) },
 		func() { f.state.Cancelled = meeting.CancellationRecord{Reason: "Bão số 9", At: planned} },
 	} {
