@@ -73,6 +73,9 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 		rows := delegate.Speakers.Questions(m.id).Rows
 		return len(rows) == 1 && rows[0].BeingAnswered && delegate.Speakers.Floor(m.id).Speaker.ID == to
 	})
+	secretary.waitFor("the question on the projector and beside the notes", func() bool {
+		return len(secretary.Chair.Projector().Questions) == 1 && len(secretary.Minutes.NotesView(m.id, "", 1).Questions) == 1
+	})
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.MarkQuestionAnswered{Item: secretary.currentItem(m.id), Question: q.ID}))
 	delegate.waitFor("the end", func() bool {
 		return len(delegate.Speakers.Questions(m.id).Rows) == 0 && delegate.Speakers.Floor(m.id).Speaker.ID == ""

@@ -55,6 +55,11 @@ func (f Floor) Question(id QuestionID) (Question, bool) {
 	return Question{}, false
 }
 
+// IsBeingAnswered reports whether q was called, and its addressee has the floor.
+func (f Floor) IsBeingAnswered(q Question) bool {
+	return q.State == CalledForAnswer && f.Speech.Person == q.To
+}
+
 // CountQuestionsBy returns how many questions the person has asked, in any state.
 func (f Floor) CountQuestionsBy(who PersonID) int {
 	return f.countQuestions(func(q Question) bool { return q.Asker == who })

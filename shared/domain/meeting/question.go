@@ -264,7 +264,7 @@ func (d *decision) markQuestionAnswered(c MarkQuestionAnswered) error {
 		return newRefusal(BadState, "item is not running")
 	}
 	f := d.state.Contents[c.Item].Floor
-	if q.State == floor.CalledForAnswer && f.Speech.Person == q.To && !f.IsAddresseeAnsweringAnother(q.Question) {
+	if f.IsBeingAnswered(q.Question) && !f.IsAddresseeAnsweringAnother(q.Question) {
 		d.emit(c.Item, SpeechEnded{})
 	}
 	return d.setQuestionState(q, floor.Answered)

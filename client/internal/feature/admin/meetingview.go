@@ -27,6 +27,7 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 	out.People, out.NonParticipants, out.MemberUpdates = people.People, people.NonParticipants, people.MemberUpdates
 	out.MemberCount, out.DelegateCount, out.GuestCount = people.MemberCount, people.DelegateCount, people.GuestCount
 	out.InvitationResponses = people.InvitationResponses
+	out.InvitationResponses.RemindedAt = c.RemindedAt()
 	out.UnitRows = invitedUnitRows(s.InvitedUnits, v.Roster)
 	out.CanDiscard = out.CanEdit && s.Phase == meeting.Draft
 	out.addScheduleActionsAndConflicts(v, s)

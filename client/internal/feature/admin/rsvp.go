@@ -41,7 +41,7 @@ func (v InvitationResponsesView) InviteeCount() int {
 
 func (c meetingContext) invitationResponses() InvitationResponsesView {
 	out := InvitationResponsesView{CanRecordResponses: c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed &&
-		!c.State.IsPostponed(), RemindedAt: c.State.RemindedAt}
+		!c.State.IsPostponed()}
 	standIns := c.State.StandIns()
 	for _, p := range c.Participants() {
 		if !p.ExpectsRSVP() {

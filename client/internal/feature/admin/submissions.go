@@ -99,6 +99,9 @@ func (c meetingContext) submissions(items []agenda.ItemRow) []ItemSubmissionsRow
 		asked, _ := s.Person(d.SubmissionRequest.From)
 		row := ItemSubmissionsRow{Item: i.ID, Number: i.Number, Title: i.Title, Submitter: d.SubmissionRequest.From, DueDate: d.SubmissionRequest.Due, SubmitterName: asked.Name,
 			RemindedAt: d.SubmissionRequest.RemindedAt, SubmissionExpected: s.AwaitsSubmission(i.ID)}
+		if agenda.HasUnsent(c.MeetingContext, func(r meeting.RemindSubmitter) bool { return r.Item == i.ID }) {
+			row.RemindedAt = time.Time{}
+		}
 		row.Overdue = row.SubmissionExpected && row.DueDate < today
 		for _, p := range d.Submissions {
 			if p.State == secretariat.Submitted && s.AcceptsSubmissions(i.ID) {

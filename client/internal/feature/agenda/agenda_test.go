@@ -64,9 +64,17 @@ func TestPendingCommandIsNotShownAsSent(t *testing.T) {
 	if got := NewMeetingView(v, "m", agendatest.CommandTime).PhaseTranslationKey; got != "meetings.published" {
 		t.Errorf("another one waits: %q", got)
 	}
-	for link, want := range map[session.ConnState]string{session.ConnLive: "rsvp.thanks", session.ConnOffline: "state.will_send", session.ConnConnecting: "state.will_send"} {
-		if got := (Status{ConnState: link}).ConfirmationMessageKey("rsvp.thanks"); got != want {
-			t.Errorf("%s: %q", link, got)
+}
+
+func TestReminderHasNoTimeUntilItIsAcknowledged(t *testing.T) {
+	m := agendatest.New(t)
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("van", meeting.RemindInvited{})
+	for _, isAcknowledged := range []bool{true, false} {
+		v := m.View("van")
+		v.Outbox = []replica.OutboxCommand{{Stream: protocol.MeetingStream("m"), Command: meeting.RemindInvited{}, Acknowledged: isAcknowledged}}
+		if at := NewMeetingContext(v, "m", agendatest.CommandTime).RemindedAt(); at.IsZero() == isAcknowledged {
+			t.Errorf("acknowledged: %t, reminded at %v", isAcknowledged, at)
 		}
 	}
 }

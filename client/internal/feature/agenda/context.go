@@ -211,6 +211,19 @@ func (c MeetingContext) CurrentPresentation() PresentationView {
 // unsentWarningDelay is how long a command may be unacknowledged before it is shown as unsent.
 const unsentWarningDelay = 2 * time.Second
 
+// HasUnsent reports whether the server has yet to acknowledge a command of type T to this meeting. If matches is not nil,
+// only the commands that it accepts count. c must be the whole context, not the input of a memo.
+func HasUnsent[T meeting.Command](c MeetingContext, matches func(T) bool) bool {
+	return slices.ContainsFunc(c.View.Outbox, func(p replica.OutboxCommand) bool {
+		cmd, ok := p.Command.(T)
+		if !ok || p.Acknowledged {
+			return false
+		}
+		name, _ := protocol.ParseStream(p.Stream)
+		return name.Meeting == c.ID && (matches == nil || matches(cmd))
+	})
+}
+
 // hasUnsentPageTurn reports whether the user's page turn is visible only on this device, because the server is
 // unreachable or slow.
 func (c MeetingContext) hasUnsentPageTurn() bool {
@@ -279,11 +292,7 @@ var participantCount = memo.New("participant count", func(people map[meeting.Per
 // phaseTranslationKey returns the translation key of the meeting's phase. After the user publishes a draft, the phase
 // is shown as "publishing" until the server acknowledges the publish command.
 func (c MeetingContext) phaseTranslationKey() string {
-	waits := c.State.Phase == meeting.Published && slices.ContainsFunc(c.View.Outbox, func(p replica.OutboxCommand) bool {
-		_, sends := p.Command.(meeting.Publish)
-		return sends && !p.Acknowledged && p.Stream == protocol.MeetingStream(c.ID)
-	})
-	if waits {
+	if c.State.Phase == meeting.Published && HasUnsent[meeting.Publish](c, nil) {
 		return "meetings.publishing"
 	}
 	if c.State.IsDiscarded() {

@@ -1,6 +1,8 @@
 package agenda
 
 import (
+	"time"
+
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -41,10 +43,18 @@ func invitationFromSummary(m protocol.MeetingSummary) InvitationStatus {
 	case "":
 		return InvitationStatus{}
 	case protocol.RSVPNone:
-		return InvitationStatus{CanAnswer: meeting.Phase(m.Phase) == meeting.Published && !isPostponed(m)}
+		return InvitationStatus{CanAnswer: meeting.Phase(m.Phase) == meeting.Published && !m.IsPostponed}
 	}
 	return InvitationStatus{Answer: meeting.RSVP{Reply: meeting.RSVPReply(m.RSVP)}}
 }
 
 // NeedsAnswer reports whether the user can answer and has not done so.
 func (i InvitationStatus) NeedsAnswer() bool { return i.CanAnswer && i.Answer.Reply == "" }
+
+// RemindedAt returns the time of the last reminder to reply. It is zero if there is none, or if it has not reached the server.
+func (c MeetingContext) RemindedAt() time.Time {
+	if HasUnsent[meeting.RemindInvited](c, nil) || HasUnsent[meeting.RemindConsulted](c, nil) {
+		return time.Time{}
+	}
+	return c.State.RemindedAt
+}

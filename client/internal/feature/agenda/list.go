@@ -127,7 +127,7 @@ func NewMeetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
 	row := MeetingRow{ID: m.ID, Title: m.Title, Kind: m.Kind, Place: m.Place, Phase: meeting.Phase(m.Phase),
 		PhaseKey: MessageKeyByPhase[meeting.Phase(m.Phase)], Starts: m.Starts, Ends: m.Ends, ItemCount: m.Items, Body: m.Body, HostUnit: m.HostUnit,
 		StartsToday: sameDay(m.Starts, now), StaleSitting: IsSittingLeftOpen(m, now), IsUnitDraft: m.IsUnitDraft, WasMoved: m.WasMoved}
-	if isPostponed(m) {
+	if m.IsPostponed {
 		row.PhaseKey = postponedMessageKey
 	}
 	if m.Discarded != "" {
@@ -140,11 +140,6 @@ func NewMeetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
 		row.Roles = append(row.Roles, meeting.Role(f))
 	}
 	return row
-}
-
-// isPostponed is meeting.State.IsPostponed for a list entry.
-func isPostponed(m protocol.MeetingSummary) bool {
-	return meeting.Phase(m.Phase) == meeting.Published && m.Starts.IsZero() && m.WasMoved
 }
 
 // IsPostponed reports whether the meeting waits for a new date.

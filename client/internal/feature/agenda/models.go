@@ -35,15 +35,6 @@ type Status struct {
 	TotalDocuments, CachedDocuments int
 }
 
-// ConfirmationMessageKey returns the translation key of the message shown after a command is accepted. When the device
-// is online, it returns onlineKey. Otherwise it returns the key of a message that says the command will be sent later.
-func (s Status) ConfirmationMessageKey(onlineKey string) (key string) {
-	if s.ConnState != session.ConnLive {
-		return "state.will_send"
-	}
-	return onlineKey
-}
-
 // MeetingRow is one row of the meeting list.
 type MeetingRow struct {
 	ID           string

@@ -142,6 +142,8 @@ type ProjectorView struct {
 	PresenterIsReporter bool
 	// SpeakerName is the name of the person who has the floor.
 	SpeakerName string
+	// Questions are those that the speaker is answering.
+	Questions []agenda.Question
 	// NextSpeakerName is the first person in the speaker queue, or "".
 	NextSpeakerName string
 	// SpeakerClock is the speaker's time. It is nil if nobody speaks or the chair has not turned the clock on.

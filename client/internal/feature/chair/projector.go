@@ -140,7 +140,7 @@ func (c meetingContext) fillSpeakers(out *ProjectorView) {
 	if f.Speech.Person == "" {
 		return
 	}
-	out.SpeakerName = c.PersonName(f.Speech.Person)
+	out.SpeakerName, out.Questions = c.PersonName(f.Speech.Person), c.QuestionsBeingAnswered(c.State.Current)
 	if c.State.ShowSpeakerClock {
 		out.SpeakerClock = new(c.SpeechClock(f.Speech))
 	}

@@ -143,7 +143,7 @@ func BuildView(c agenda.MeetingContext) View {
 	me := s.People[c.Me]
 	out.Loaded, out.Consultation, out.Stage = true, s.Consultation, s.ConsultationStage()
 	out.Title, out.CancelReason, out.ApproverName = s.Title, cmp.Or(s.Cancelled.Reason, s.Discarded.Reason), c.PersonName(s.Consultation.Sent.By)
-	if out.Deadline, out.Reminded = s.Ends, s.RemindedAt; out.Sent.At.IsZero() {
+	if out.Deadline, out.Reminded = s.Ends, c.RemindedAt(); out.Sent.At.IsZero() {
 		out.Deadline = meeting.ConsultationDeadline(c.View.Roster.DaysOff, c.Now, out.Workdays)
 	}
 	out.IsSecretary, out.IsLeader = me.HasRole(meeting.Secretary), me.HasRole(meeting.Chair)

@@ -47,6 +47,8 @@ type View struct {
 	// Speaker is the name of the current speaker. While the user types a note, Speaker stays the name of the person who
 	// was speaking at the first keystroke.
 	Speaker string
+	// Questions are those that are being answered in Target.
+	Questions []agenda.Question
 	// VotedCount and VoterCount are the turnout of the vote that is open on Target. VoterCount is 0 if there is none.
 	VotedCount, VoterCount int
 	// NeedsAmendedText means that a vote on Target waits for the secretary to upload the amended draft.
@@ -110,6 +112,7 @@ func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDra
 	}
 	out.Target = c.noteTarget(on, c.State.ItemNumbers())
 	out.Speaker = c.PersonName(c.State.Contents[on].Floor.SpeakerAt(at))
+	out.Questions = c.QuestionsBeingAnswered(on)
 	if v, ok := c.State.Contents[on].ActiveVote(); ok && v.State == meeting.AcceptingBallots {
 		out.VotedCount, out.VoterCount = c.Voted(on, v).Len(), len(v.Roll.Voters)
 	}

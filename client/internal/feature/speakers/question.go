@@ -18,6 +18,7 @@ type QuestionRow struct {
 	Text             string
 	State            floor.QuestionState
 	AskedByUser      bool
+	IsUnsent         bool // the server has not acknowledged it
 	BeingAnswered    bool // the addressee has the floor to answer
 	CanWithdraw      bool // the user may withdraw the question
 	CanStartAnswer   bool // the user may give the addressee the floor
@@ -63,7 +64,8 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 		asker, _ := s.Person(q.Asker)
 		to, _ := s.Person(q.To)
 		out.Rows = append(out.Rows, QuestionRow{ID: q.ID, Asker: agenda.PersonRowOf(asker), Addressee: agenda.PersonRowOf(to), Text: q.Text, State: q.State, FormOfAddress: formOfAddress(s, to),
-			EarlierItem: earlier, AskedByUser: q.Asker == c.Me, BeingAnswered: q.State == floor.CalledForAnswer && content.Floor.Speech.Person == q.To,
+			EarlierItem: earlier, AskedByUser: q.Asker == c.Me, BeingAnswered: content.Floor.IsBeingAnswered(q.Question),
+			IsUnsent:       agenda.HasUnsent(c, func(ask meeting.AskQuestion) bool { return ask.Question == q.ID }),
 			CanWithdraw:    c.WouldCommandChangeState(meeting.WithdrawQuestion{Item: s.Current, Question: q.ID}),
 			CanStartAnswer: isChair && c.WouldAcceptCommand(meeting.CallQuestion{Item: s.Current, Question: q.ID})})
 	}

@@ -241,11 +241,14 @@ func TestArrivalsMoveNoRow(t *testing.T) {
 	}
 }
 
-func TestEmptyPageAreaShowsTheQuestionThatIsBeingAnswered(t *testing.T) {
+func TestConsoleShowsTheQuestionThatIsBeingAnswered(t *testing.T) {
 	r := busySitting()
-	r.questions.Rows[0].BeingAnswered = true
+	r.questions.Rows[0].BeingAnswered, r.questions.Rows[0].Text = true, "Bao giờ hoàn thành?"
 	s, _ := showConsole(t, r, theme.Options{Mode: theme.Light}, screentest.TabletSize)
 	if _, _, help := s.placeholderContent(); help != r.questions.Rows[0].Text {
 		t.Errorf("the page area says %q", help)
+	}
+	if rows, _ := s.rows(); !slices.ContainsFunc(rows, func(row widget.CardData) bool { return row.Subtitle == r.questions.Rows[0].Text }) {
+		t.Error("the question is not beside a presented page")
 	}
 }

@@ -2,6 +2,7 @@ package chairscreen
 
 import (
 	"cmp"
+	"strings"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
@@ -25,6 +26,10 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	v, w, vote := s.view, s.view.Waiting, s.voteStatus()
 	add(len(v.DraftConclusions) > 0, true, icons.FilePenLine, s.draftsLabel(), s.openDraftConclusions)
 	add(w.Questions > 0, true, icons.MessageSquareText, i18n.T("question.waiting", w.Questions), s.openQuestions)
+	if _, text := s.floor.QuestionBeingAnswered(); text != "" && w.Questions > 0 && v.Presenting.DocumentTitle != "" {
+		const maxRunes = 80 // about three lines; without a document, the page area shows all of it
+		rows[len(rows)-1].Subtitle = display.Truncate(strings.Join(strings.Fields(text), " "), maxRunes)
+	}
 	add(len(v.PresenterRequests) > 0, true, icons.Presentation, i18n.T("chair.wishes", len(v.PresenterRequests)), s.openPresenterRequests)
 	add(w.Guests > 0, true, icons.LogIn, i18n.T("waiting.guests", w.Guests), s.openGuests)
 	add(len(s.announcements) > 0, true, icons.Bell, i18n.T("waiting.notices", len(s.announcements)), s.openAnnouncement)

@@ -39,8 +39,9 @@ func questionOrigin(q speakers.QuestionRow) string {
 }
 
 // QuestionBeingAnswered returns who asks whom, and the text of the question. Both are "" if nobody is answering one.
+// Of several, it returns the newest.
 func (c *Section) QuestionBeingAnswered() (origin, text string) {
-	for _, q := range c.questionsView.Rows {
+	for _, q := range slices.Backward(c.questionsView.Rows) {
 		if q.BeingAnswered {
 			return questionOrigin(q), q.Text
 		}

@@ -204,3 +204,13 @@ func TestSavedConclusionFollowsTheSittingAndUnsavedTextIsMarked(t *testing.T) {
 		t.Error("unsaved text is not marked, or is shown as approved")
 	}
 }
+
+func TestSecretarySeesTheQuestionThatIsBeingAnswered(t *testing.T) {
+	f := fakeSitting()
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	openTab(s)
+	f.MinutesView.Questions = []agenda.Question{{AskerName: "Lê Thu Hà", Text: "Bao giờ hoàn thành?"}}
+	if s.Update(); !s.ShowsText("Bao giờ hoàn thành?") {
+		t.Error("the question is not shown")
+	}
+}

@@ -22,6 +22,9 @@ import (
 // notesPageSize is how many notes are listed initially, and how many the "show more" button adds.
 const notesPageSize = 60
 
+// maxQuestionLines limits the questions above the notes, so that the newest note stays in view.
+const maxQuestionLines = 6
+
 // buildNotes returns the field for a new note above the list. Pressing Enter saves the typed line.
 func (v *tab) buildNotes() fyne.CanvasObject {
 	take := widget.NewButton(i18n.T("notes.take"), widget.ButtonTinted, v.addNote)
@@ -57,7 +60,7 @@ func (v *tab) refreshNotes() {
 	default:
 		v.speaker.SetText(i18n.T("notes.nobody"))
 	}
-	if v.notes.RebuildIfChanged([]any{v.selectedItem, v.notesView.Rows, v.notesView.Total, v.lastRemovedNote}, v.buildNoteList) {
+	if v.notes.RebuildIfChanged([]any{v.selectedItem, v.notesView.Rows, v.notesView.Total, v.notesView.Questions, v.lastRemovedNote}, v.buildNoteList) {
 		v.noteScroll.Refresh()
 	}
 }
@@ -90,6 +93,10 @@ func (v *tab) buildNoteList() fyne.CanvasObject {
 			v.lastRemovedNote = nil
 			v.Shell.Update()
 		}))
+	}
+	for _, q := range v.notesView.Questions {
+		objects = append(objects, widget.WithPadding(12, 4, widget.NewPanel(widget.Column(4,
+			widget.NewText(i18n.T("question.of", q.AskerName), widget.StyleSecondary), widget.NewText(q.Text, widget.Style{MaxLines: max(1, maxQuestionLines/len(v.notesView.Questions))})))))
 	}
 	if v.notesView.Total == 0 {
 		objects = append(objects, widget.WithPadding(12, 0, widget.NewText(i18n.T("notes.none"), widget.StyleSecondary)))

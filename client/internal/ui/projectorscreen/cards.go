@@ -113,6 +113,19 @@ func (p *Page) conclusionCard() fyne.CanvasObject {
 	})
 }
 
+// questionsCard shows the questions that the speaker is answering.
+func (p *Page) questionsCard() fyne.CanvasObject {
+	v := p.projectorView
+	return p.cardFrame(numberedTitle(v.Item), func(size int) fyne.CanvasObject {
+		var objects []fyne.CanvasObject
+		for _, q := range v.Questions {
+			objects = append(objects, widget.NewText(i18n.T("question.of", q.AskerName), widget.StyleHeading.Colored(theme.AccentColor)),
+				pane.Paragraphs(q.Text, headlineStyle(size+2)))
+		}
+		return widget.Column(14, objects...)
+	})
+}
+
 // maxAttendeeNames is how many expected attendees the projector shows at once.
 const maxAttendeeNames = 9
 

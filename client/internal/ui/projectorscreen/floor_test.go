@@ -16,6 +16,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -53,6 +54,14 @@ func TestNextSpeakerAndClockAreShown(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestQuestionIsShownWhileItIsAnswered(t *testing.T) {
+	const text = "Tuyến đường liên xã đã chậm hai năm so với kế hoạch. Đề nghị cho biết nguyên nhân, trách nhiệm và thời hạn hoàn thành."
+	s := showProjector(t, fyne.NewSize(1280, 720), func(v *chair.ProjectorView) {
+		v.Page, v.SpeakerName, v.Questions = 0, "Lê Thu Hà", []agenda.Question{{AskerName: "Phạm Thị Ngọc Ánh", Text: text}}
+	})
+	s.AssertScreenshot("wall-question")
 }
 
 func TestSeatingPlanNamesEverybodyWithoutATap(t *testing.T) {

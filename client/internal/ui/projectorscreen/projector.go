@@ -2,6 +2,7 @@ package projectorscreen
 
 import (
 	"image"
+	"slices"
 	"time"
 	"unicode/utf8"
 
@@ -55,6 +56,7 @@ type Page struct {
 	// another page.
 	lastVoteWithShownResult      agenda.VoteRef
 	presentedPageWhenResultShown agenda.Position
+	questionsWhenResultShown     []agenda.Question
 }
 
 // NewPage returns the projector view.
@@ -240,9 +242,18 @@ func (p *Page) Draw() fyne.CanvasObject {
 		return p.conclusionCard()
 	case !p.showsCurrentItem():
 		return p.agendaCard()
+	}
+	return p.drawCurrentItem()
+}
+
+// drawCurrentItem shows the vote, the questions or the page of the running item.
+func (p *Page) drawCurrentItem() fyne.CanvasObject {
+	switch v := p.projectorView; {
 	case v.Vote != nil && v.Mode != meeting.ProjectorPage:
 		top := widget.WithPadding(28, 10, widget.NewText(v.Title, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 		return widget.NewTopMiddleBottomLayout(top, voteslide.New(*v.Vote, p.slideIndex(), p.voteTime), p.footer())
+	case v.Page == 0 && len(v.Questions) > 0:
+		return p.questionsCard()
 	case v.Page == 0:
 		return p.messageCard(v.Title, numberedTitle(v.Item), v.Item.Unit)
 	case p.doc == nil:
@@ -252,7 +263,7 @@ func (p *Page) Draw() fyne.CanvasObject {
 	return widget.NewTopMiddleBottomLayout(p.header(), p.pageView, p.floorLineBelowPage())
 }
 
-// hideStaleVoteResult hides an announced vote result once another page is presented.
+// hideStaleVoteResult hides an announced vote result once another page is presented, or another question is answered.
 func (p *Page) hideStaleVoteResult() {
 	v := p.projectorView.Vote
 	if v == nil || v.Result == nil {
@@ -260,8 +271,10 @@ func (p *Page) hideStaleVoteResult() {
 	}
 	if v.VoteRef != p.lastVoteWithShownResult {
 		p.lastVoteWithShownResult, p.presentedPageWhenResultShown = v.VoteRef, p.projectorView.Position
+		p.questionsWhenResultShown = p.projectorView.Questions
 	}
-	if p.presentedPageWhenResultShown != p.projectorView.Position {
+	isNew := func(q agenda.Question) bool { return !slices.Contains(p.questionsWhenResultShown, q) }
+	if p.presentedPageWhenResultShown != p.projectorView.Position || slices.ContainsFunc(p.projectorView.Questions, isNew) {
 		p.projectorView.Vote = nil
 	}
 }

@@ -289,3 +289,18 @@ func TestProjectorHasNoNavigation(t *testing.T) {
 		t.Error("the projector shows the navigation")
 	}
 }
+
+func TestQuestionReplacesAnEarlierResult(t *testing.T) {
+	s := showProjector(t, screentest.ProjectorSize, func(v *chair.ProjectorView) {
+		for _, w := range projectorStates() {
+			if w.name == "vote" {
+				w.change(v)
+			}
+		}
+		v.Page, v.Vote.Result = 0, &votes.VoteResult{}
+	})
+	s.Fake.ProjectorView.Questions = []agenda.Question{{AskerName: "Lê Thu Hà", Text: "Bao giờ hoàn thành?"}}
+	if s.Update(); !isOnScreen(s, "Bao giờ hoàn thành?") {
+		t.Error("the question is not shown")
+	}
+}

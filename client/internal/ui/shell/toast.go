@@ -34,7 +34,8 @@ func (s *Shell) ShowSuccessWithAction(text, actionLabel string, action func()) {
 }
 
 // ShowSent confirms a command with the text of translationKey, once the server has answered. Without a connection, or
-// without an answer within answerTimeout, it says instead that the command will be sent later.
+// without an answer within answerTimeout, it says instead that the command will be sent later; an answer that arrives
+// while that toast is shown still replaces it.
 func (s *Shell) ShowSent(status agenda.Status, translationKey string, args ...any) {
 	showUnsent := func() { s.showToast(widget.BannerOffline, i18n.T("state.will_send"), "", nil) }
 	if status.ConnState != session.ConnLive {
@@ -42,12 +43,14 @@ func (s *Shell) ShowSent(status agenda.Status, translationKey string, args ...an
 		return
 	}
 	text := i18n.T(translationKey, args...)
+	s.HideToast()
 	s.awaitedConfirmation = &text
 	if s.confirmIfAnswered(); s.awaitedConfirmation != nil {
 		time.AfterFunc(answerTimeout, func() {
 			mainthread.Do(func() {
 				if s.awaitedConfirmation == &text && !s.IsClosed() {
 					showUnsent()
+					s.awaitedConfirmation = &text
 				}
 			})
 		})
@@ -86,6 +89,7 @@ func (s *Shell) HideToast() {
 	if s.toast.Message() != nil {
 		s.toastTimer.Stop()
 		s.toast.Show(nil)
+		s.awaitedConfirmation = nil
 	}
 }
 

@@ -67,6 +67,10 @@ func TestCommandIsConfirmedOnlyAfterTheServersAnswer(t *testing.T) {
 			if s.ShowsText(i18n.T("question.thanks")) != isAnswered || s.ShowsText(i18n.T("state.will_send")) == isAnswered {
 				t.Errorf("wrong message; answered: %v", isAnswered)
 			}
+			f.MeetingsView.Status.PendingCommands = 0
+			if s.Update(); !s.ShowsText(i18n.T("question.thanks")) {
+				t.Error("a late answer is not confirmed")
+			}
 		})
 	}
 }

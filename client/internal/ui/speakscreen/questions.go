@@ -63,6 +63,8 @@ func (v *questionsPage) ownQuestionPanel(q speakers.QuestionRow) fyne.CanvasObje
 	state := "question.sent"
 	if q.State == floor.CalledForAnswer {
 		state = "question.called"
+	} else if q.IsUnsent {
+		state = "question.unsent"
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T(state, q.Addressee.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleBody)}
 	if q.CanWithdraw {

@@ -55,6 +55,6 @@ func (v *raisedHandsPage) addToSpeakerQueue(p device.PersonRow) {
 	err := v.Commands.Submit(v.meetingID, meeting.RequestFloor{Item: v.data.Item, Person: p.ID, Type: floor.NewPoint})
 	v.Shell.ShowCommandResult(err)
 	if err == nil {
-		v.Shell.ShowSuccess(i18n.T("floor.entered", p.Name))
+		v.Shell.ShowSent(v.Agenda.Meeting(v.meetingID).Status, "floor.entered", p.Name)
 	}
 }

@@ -35,7 +35,13 @@ func (d *Section) submissionsOf(item meeting.ItemID) admin.ItemSubmissionsRow {
 // remindButton returns a button that sends a reminder to the person who was asked to prepare documents. It also shows
 // when the last reminder was sent.
 func (d *Section) remindButton(r admin.ItemSubmissionsRow) fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.ButtonTinted, func() { d.meeting.ShowCommandResult(d.meeting.Submit(meeting.RemindSubmitter{Item: r.Item})) }).WithIcon(icons.Bell)}
+	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.ButtonTinted, func() {
+		err := d.meeting.Submit(meeting.RemindSubmitter{Item: r.Item})
+		if err == nil {
+			d.meeting.ShowSent(i18n.T("approving.remind_done", r.SubmitterName), func() bool { return !d.submissionsOf(r.Item).RemindedAt.IsZero() })
+		}
+		d.meeting.ShowCommandResult(err)
+	}).WithIcon(icons.Bell)}
 	if !r.RemindedAt.IsZero() {
 		at := r.RemindedAt.Local()
 		objects = append(objects, widget.NewText(i18n.T("rsvp.reminded_at", datefmt.Date(at), datefmt.Time(at)), widget.StyleSecondary))

@@ -161,3 +161,19 @@ func TestUndoOfMergedEditsKeepsOtherUsersChange(t *testing.T) {
 		}
 	})
 }
+
+func TestPublishingIsConfirmedOnlyAfterTheServerAccepts(t *testing.T) {
+	for _, phase := range []meeting.Phase{meeting.Published, meeting.Draft} {
+		suite.Run(t, desktest.ReadyToPublishView(), func(b harness) {
+			b.Fake.View.Status.PendingCommands = 1
+			send(b, "common.send")
+			if b.ShowsText(i18n.T("desk.did_publish")) || !b.ShowsText(i18n.T("state.sending")) {
+				t.Error("confirmed before the answer")
+			}
+			b.Fake.View.Status.PendingCommands, b.Fake.View.Phase = 0, phase
+			if b.Host.Refresh(); b.ShowsText(i18n.T("desk.did_publish")) != (phase == meeting.Published) || b.ShowsText(i18n.T("state.sending")) {
+				t.Errorf("wrong notice after the answer; the meeting is %s", phase)
+			}
+		})
+	}
+}

@@ -123,7 +123,8 @@ func (inv *Pages) publish() bool {
 	}
 	err := m.Submit(meeting.Publish{})
 	if err == nil {
-		m.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T(m.View.Status.ConfirmationMessageKey("desk.did_publish"))})
+		m.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_publish")})
+		m.ShowSent(i18n.T("desk.did_publish"), func() bool { return m.View.Phase != meeting.Draft })
 	}
 	m.ShowCommandResult(err)
 	return err == nil

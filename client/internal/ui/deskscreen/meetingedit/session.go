@@ -38,7 +38,10 @@ func New(host *pane.Host, id string, commands device.Submitter, load func(meetin
 func (m *Session) Submit(cmd meeting.Command) error { return m.commands.Submit(m.ID, cmd) }
 
 // Reload updates View without redrawing.
-func (m *Session) Reload() { m.View = m.loadView(m.ID) }
+func (m *Session) Reload() {
+	m.View = m.loadView(m.ID)
+	m.updateUnsentNotice()
+}
 
 // ItemTitle returns the title of an item, or the translated placeholder if the user may not read it.
 func ItemTitle(i agenda.ItemRow) string {

@@ -1,10 +1,12 @@
 package meetingedit
 
 import (
+	"cmp"
 	"time"
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
@@ -27,6 +29,9 @@ type UndoHistory struct {
 	// notices, so that the timer of an old notice does not clear a newer one.
 	FooterMessage       string
 	latestMessageNumber int
+	// unsentNotice replaces FooterMessage until the server has answered; see ShowSent.
+	unsentNotice string
+	tookEffect   func() bool
 	// batch collects the recorded steps while DoEach runs, and is nil otherwise.
 	batch *[]*UndoStep
 }
@@ -49,9 +54,31 @@ func (m *Session) RecordUndoStep(s UndoStep) *UndoStep {
 // ShowUndoNotice shows a message in the editor's footer for NoticeDuration.
 func (m *Session) ShowUndoNotice(message string) {
 	h := &m.History
-	h.FooterMessage = message
+	h.FooterMessage, h.unsentNotice = message, ""
 	h.latestMessageNumber++
 	m.expireNotice(h.latestMessageNumber, h.stepWithOwnNotice() != nil)
+}
+
+// ShowSent is like ShowUndoNotice, for a message that says that a command has reached other people. Until the server has
+// answered, the footer says that the command waits. tookEffect reports whether View has the command's effect, which it
+// loses if the server refuses.
+func (m *Session) ShowSent(message string, tookEffect func() bool) {
+	m.ShowUndoNotice(message)
+	m.History.unsentNotice, m.History.tookEffect = i18n.T("state.sending"), tookEffect
+	m.Reload()
+}
+
+func (m *Session) updateUnsentNotice() {
+	switch h := &m.History; {
+	case h.unsentNotice == "":
+	case m.View.Status.ConnState != session.ConnLive:
+		h.unsentNotice = i18n.T("state.will_send")
+	case m.View.Status.PendingCommands > 0:
+	case h.tookEffect():
+		m.ShowUndoNotice(h.FooterMessage)
+	default:
+		m.ShowUndoNotice("") // the shell shows the refusal
+	}
 }
 
 // expireNotice clears the notice with the given number after NoticeDuration. The notice of a step that is running, or
@@ -61,7 +88,7 @@ func (m *Session) expireNotice(number int, wasRunning bool) {
 	time.AfterFunc(pane.NoticeDuration, func() {
 		m.Host.Lifecycle.RunOnMainThread(func() {
 			switch text := h.noticeText(); {
-			case h.latestMessageNumber != number:
+			case h.latestMessageNumber != number, h.unsentNotice != "":
 			case wasRunning:
 				m.expireNotice(number, text != "" && text != h.FooterMessage)
 			default:
@@ -143,7 +170,7 @@ func (h *UndoHistory) noticeText() string {
 	if s := h.stepWithOwnNotice(); s != nil {
 		return s.Notice()
 	}
-	return h.FooterMessage
+	return cmp.Or(h.unsentNotice, h.FooterMessage)
 }
 
 // stepWithOwnNotice returns the step that the footer describes if that step has a Notice function, or else nil.

@@ -72,7 +72,7 @@ func (pp *Pages) BuildReplySummary() []fyne.CanvasObject {
 	return append(out, widget.NewWrappingRow(6, widget.NewButton(i18n.N("rsvp.remind", v.UnansweredCount), widget.ButtonTinted, func() {
 		err := m.Submit(meeting.RemindInvited{})
 		if err == nil {
-			m.ShowUndoNotice(i18n.T(m.View.Status.ConfirmationMessageKey("rsvp.remind_done")))
+			m.ShowSent(i18n.T("rsvp.remind_done"), func() bool { return !m.View.InvitationResponses.RemindedAt.IsZero() })
 		}
 		m.ShowCommandResult(err)
 	}).WithIcon(icons.Bell), widget.NewButton(i18n.T("rsvp.copy_names"), widget.ButtonPlain, func() {
@@ -181,7 +181,7 @@ func (pp *Pages) openReplyForm(row admin.InviteeResponseRow, r meeting.RSVPReply
 		objects = append(objects, name.Field, position.Field)
 	}
 	reason := f.AddInput(i18n.T("rsvp.reason_if_any"), "", row.Answer.Reason, false, meeting.MaxRSVPReasonLen)
-	f.AddSuggestions(reason, []string{i18n.T("rsvp.away"), i18n.T("rsvp.other_meeting"), i18n.T("rsvp.ill"), i18n.T("rsvp.private")})
+	reason.ShowPresets(i18n.T("rsvp.away"), i18n.T("rsvp.other_meeting"), i18n.T("rsvp.ill"), i18n.T("rsvp.private"))
 	f.Save = func() error {
 		a := meeting.GiveRSVP{Reply: r, Reason: reason.Value()}
 		if name != nil {
