@@ -252,3 +252,15 @@ func TestConsoleShowsTheQuestionThatIsBeingAnswered(t *testing.T) {
 		t.Error("the question is not beside a presented page")
 	}
 }
+
+func TestConsoleShowsAllQuestionsThatAreAnsweredTogether(t *testing.T) {
+	r := busySitting()
+	r.questions.Rows[0].BeingAnswered, r.questions.Rows[0].Text = true, "Bao giờ?"
+	second := r.questions.Rows[0]
+	second.ID, second.Text = "second", "Ở đâu?"
+	r.questions.Rows = append(r.questions.Rows, second)
+	s, _ := showConsole(t, r, theme.Options{Mode: theme.Light}, screentest.TabletSize)
+	if _, _, help := s.placeholderContent(); !strings.Contains(help, "Bao giờ?") || !strings.Contains(help, "Ở đâu?") {
+		t.Errorf("the page area says %q", help)
+	}
+}

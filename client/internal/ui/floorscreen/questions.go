@@ -2,6 +2,7 @@ package floorscreen
 
 import (
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -39,14 +40,22 @@ func questionOrigin(q speakers.QuestionRow) string {
 }
 
 // QuestionBeingAnswered returns who asks whom, and the text of the question. Both are "" if nobody is answering one.
-// Of several, it returns the newest.
+// Several questions are joined, each after the name of the person who asked it.
 func (c *Section) QuestionBeingAnswered() (origin, text string) {
-	for _, q := range slices.Backward(c.questionsView.Rows) {
-		if q.BeingAnswered {
-			return questionOrigin(q), q.Text
+	var askers, texts []string
+	for _, q := range c.questionsView.Rows {
+		if !q.BeingAnswered {
+			continue
+		}
+		if !slices.Contains(askers, q.Asker.Name) {
+			askers = append(askers, q.Asker.Name)
+		}
+		origin, text = questionOrigin(q), q.Text
+		if texts = append(texts, q.Asker.Name+": "+questionPreviewText(q.Text)); len(texts) > 1 {
+			origin, text = i18n.T("question.from_to", strings.Join(askers, ", "), q.Addressee.Name), strings.Join(texts, "\n")
 		}
 	}
-	return "", ""
+	return origin, text
 }
 
 // buildQuestions lists the unanswered questions.

@@ -57,6 +57,7 @@ type Page struct {
 	lastVoteWithShownResult      agenda.VoteRef
 	presentedPageWhenResultShown agenda.Position
 	questionsWhenResultShown     []agenda.Question
+	wasQuestionCalledAfterResult bool
 }
 
 // NewPage returns the projector view.
@@ -271,10 +272,11 @@ func (p *Page) hideStaleVoteResult() {
 	}
 	if v.VoteRef != p.lastVoteWithShownResult {
 		p.lastVoteWithShownResult, p.presentedPageWhenResultShown = v.VoteRef, p.projectorView.Position
-		p.questionsWhenResultShown = p.projectorView.Questions
+		p.questionsWhenResultShown, p.wasQuestionCalledAfterResult = p.projectorView.Questions, false
 	}
 	isNew := func(q agenda.Question) bool { return !slices.Contains(p.questionsWhenResultShown, q) }
-	if p.presentedPageWhenResultShown != p.projectorView.Position || slices.ContainsFunc(p.projectorView.Questions, isNew) {
+	p.wasQuestionCalledAfterResult = p.wasQuestionCalledAfterResult || slices.ContainsFunc(p.projectorView.Questions, isNew)
+	if p.presentedPageWhenResultShown != p.projectorView.Position || p.wasQuestionCalledAfterResult {
 		p.projectorView.Vote = nil
 	}
 }

@@ -303,4 +303,8 @@ func TestQuestionReplacesAnEarlierResult(t *testing.T) {
 	if s.Update(); !isOnScreen(s, "Bao giờ hoàn thành?") {
 		t.Error("the question is not shown")
 	}
+	s.Fake.ProjectorView.Questions = nil
+	if s.Update(); !isOnScreen(s, numberedTitle(s.Fake.ProjectorView.Item)) {
+		t.Error("the result returns after the answer")
+	}
 }
