@@ -9,6 +9,7 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 	"phonghop/shared/replica"
@@ -76,5 +77,29 @@ func TestReminderHasNoTimeUntilItIsAcknowledged(t *testing.T) {
 		if at := NewMeetingContext(v, "m", agendatest.CommandTime).RemindedAt(); at.IsZero() == isAcknowledged {
 			t.Errorf("acknowledged: %t, reminded at %v", isAcknowledged, at)
 		}
+	}
+}
+
+func TestReplyAndCheckInAreUnsentOnlyWhileDelayed(t *testing.T) {
+	m := agendatest.New(t)
+	m.MustExecute("van", meeting.Publish{})
+	for _, cmd := range []meeting.Command{meeting.GiveRSVP{Reply: meeting.Coming}, meeting.RecordPresence{As: attendance.Present}} {
+		v := m.OfflineView("ngan", cmd)
+		check := func(when string, age time.Duration, want bool) {
+			view := NewMeetingView(v, "m", agendatest.CommandTime.Add(age))
+			if got := view.Invitation.IsUnsent || view.CheckIn.IsUnsent; got != want {
+				t.Errorf("%s, %s: unsent is %t", cmd.Kind(), when, got)
+			}
+		}
+		check("offline", 0, true)
+		v.ConnState = session.ConnLive
+		check("just sent", 0, false)
+		check("no answer", unsentWarningDelay, true)
+		v.Outbox[0].Acknowledged = true
+		check("acknowledged", unsentWarningDelay, false)
+	}
+	v := m.OfflineView("van", meeting.GiveRSVP{Person: "tuong", Reply: meeting.Coming})
+	if NewMeetingView(v, "m", agendatest.CommandTime).Invitation.IsUnsent {
+		t.Error("a reply for somebody else counts as the secretary's own")
 	}
 }

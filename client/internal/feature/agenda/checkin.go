@@ -1,6 +1,7 @@
 package agenda
 
 import (
+	"slices"
 	"time"
 
 	"phonghop/shared/domain/attendance"
@@ -14,6 +15,8 @@ type CheckInStatus struct {
 	// Presence is the recorded status, or "" if there is none. Since is when it was recorded, if known.
 	Presence attendance.Presence
 	Since    time.Time
+	// IsUnsent means that the check-in is delayed on this device.
+	IsUnsent bool
 }
 
 // NeedsCheckIn reports whether the user can check in and has not done so.
@@ -32,5 +35,6 @@ func SittingJustEnded(s meeting.State, now time.Time) bool {
 func (c MeetingContext) checkIn() CheckInStatus {
 	last := c.State.Attendance.LatestEntry(c.Me)
 	asks := c.State.MayCheckIn(c.Me, c.CalendarTime())
-	return CheckInStatus{CanCheckIn: asks && !SittingJustEnded(c.State, c.Now), Presence: last.As, Since: last.At}
+	return CheckInStatus{CanCheckIn: asks && !SittingJustEnded(c.State, c.Now), Presence: last.As, Since: last.At,
+		IsUnsent: HasDelayed(c, func(r meeting.RecordPresence) bool { return len(r.People) == 0 || slices.Contains(r.People, c.Me) })}
 }

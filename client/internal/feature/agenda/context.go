@@ -10,7 +10,6 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
-	"phonghop/shared/replica"
 	"phonghop/shared/text"
 )
 
@@ -204,7 +203,7 @@ func (c MeetingContext) CurrentPresentation() PresentationView {
 		v, _ := d.Version(pos.Place.Version)
 		out.DocumentTitle, out.PageCount, out.HasNewerVersion = d.Title, v.Pages, d.LatestVersion().Number > v.Number
 	}
-	out.PageTurnUnsent = out.UserIsPresenter && c.hasUnsentPageTurn()
+	out.PageTurnUnsent = out.UserIsPresenter && HasDelayed(c, func(show meeting.ShowPage) bool { return show.Item == c.State.Current })
 	return out
 }
 
@@ -214,24 +213,30 @@ const unsentWarningDelay = 2 * time.Second
 // HasUnsent reports whether the server has yet to acknowledge a command of type T to this meeting. If matches is not nil,
 // only the commands that it accepts count. c must be the whole context, not the input of a memo.
 func HasUnsent[T meeting.Command](c MeetingContext, matches func(T) bool) bool {
-	return slices.ContainsFunc(c.View.Outbox, func(p replica.OutboxCommand) bool {
-		cmd, ok := p.Command.(T)
-		if !ok || p.Acknowledged {
-			return false
-		}
-		name, _ := protocol.ParseStream(p.Stream)
-		return name.Meeting == c.ID && (matches == nil || matches(cmd))
-	})
+	_, ok := firstUnsent(c, matches)
+	return ok
 }
 
-// hasUnsentPageTurn reports whether the user's page turn is visible only on this device, because the server is
-// unreachable or slow.
-func (c MeetingContext) hasUnsentPageTurn() bool {
-	return slices.ContainsFunc(c.View.Outbox, func(p replica.OutboxCommand) bool {
-		show, ok := p.Command.(meeting.ShowPage)
-		return ok && !p.Acknowledged && show.Item == c.State.Current && (c.View.ConnState != session.ConnLive || c.Now.Sub(p.At) >= unsentWarningDelay)
-	})
+// HasDelayed is like HasUnsent, but only while the server is unreachable or slow. A label that depends on it does not
+// flicker on a good network.
+func HasDelayed[T meeting.Command](c MeetingContext, matches func(T) bool) bool {
+	queuedAt, ok := firstUnsent(c, matches)
+	return ok && (c.View.ConnState != session.ConnLive || c.Now.Sub(queuedAt) >= unsentWarningDelay)
 }
+
+func firstUnsent[T meeting.Command](c MeetingContext, matches func(T) bool) (queuedAt time.Time, ok bool) {
+	for _, p := range c.View.Outbox {
+		if cmd, ok := p.Command.(T); ok && !p.Acknowledged && (matches == nil || matches(cmd)) {
+			if name, _ := protocol.ParseStream(p.Stream); name.Meeting == c.ID {
+				return p.At, true
+			}
+		}
+	}
+	return time.Time{}, false
+}
+
+// IsMe reports whether a command's Person field means the user. An empty one does.
+func (c MeetingContext) IsMe(person meeting.PersonID) bool { return person == "" || person == c.Me }
 
 // ControlsPresentation reports whether the user's page turns apply to everyone. This is true for the presenter. If the
 // chair is the presenter, it is also true for a secretary who acts for the chair.

@@ -13,6 +13,8 @@ type InvitationStatus struct {
 	CanAnswer bool
 	// Answer is the latest response. Its Reply is "" if there is none.
 	Answer meeting.RSVP
+	// IsUnsent means that Answer is delayed on this device.
+	IsUnsent bool
 	// Reminded means that the person has not responded and the secretaries have sent them a reminder.
 	Reminded bool
 	// MustAttendInPerson means that the person may not send a stand-in.
@@ -33,6 +35,7 @@ func (c MeetingContext) invitation() InvitationStatus {
 		out.CanAnswer = false // the invitation was for the sitting that has ended
 	}
 	out.MustAttendInPerson = out.CanAnswer && !c.State.MayBeRepresented(c.Me, c.View.Roster)
+	out.IsUnsent = HasDelayed(c, func(r meeting.GiveRSVP) bool { return c.IsMe(r.Person) })
 	out.Reminded = out.NeedsAnswer() && c.State.RemindedAt.After(c.State.Rescheduled.At)
 	return out
 }

@@ -21,10 +21,10 @@ type ItemVote struct {
 	ResultAnnounced bool
 	Verdict         poll.Verdict
 	ResultText      poll.Phrase
-	// NeedsOpinion means that the user has yet to give an opinion. Answered means that it was given or is queued on
-	// this device.
-	NeedsOpinion, UserGaveOpinion bool
-	Deadline                      time.Time // zero if the vote is closed manually
+	// NeedsOpinion means that the user has yet to give an opinion. UserGaveOpinion means that it was given, and
+	// IsUnsent that it is still queued on this device.
+	NeedsOpinion, UserGaveOpinion, IsUnsent bool
+	Deadline                                time.Time // zero if the vote is closed manually
 }
 
 // itemVotes lists an item's undecided votes, its results that still count, and the requests for a written opinion
@@ -39,7 +39,8 @@ func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
 		case v.State == meeting.Announced && len(v.Result.Options) > 0 && c.State.Contents[item].MatterOf(v).Counts(v.ID):
 			row.ResultAnnounced, row.Verdict, row.ResultText = true, v.Result.Verdict, c.InTerms(v.VerdictSentence(v.Result))
 		case v.State == meeting.AcceptingBallots && v.Plan.InAdvance && c.State.MayVote(c.Me, item, v):
-			row.UserGaveOpinion = v.Voted.Has(c.Me) || c.HasPendingBallot(item, v.ID)
+			row.IsUnsent = c.HasPendingBallot(item, v.ID)
+			row.UserGaveOpinion = v.Voted.Has(c.Me) || row.IsUnsent
 			row.NeedsOpinion, row.Deadline = !row.UserGaveOpinion && (v.Deadline.IsZero() || c.Now.Before(v.Deadline)), v.Deadline
 		case !v.Plan.InAdvance && !v.WasAnnounced() && !v.State.IsVoid() && c.State.Phase != meeting.Closed:
 			row.IsUndecided = true
@@ -75,7 +76,7 @@ func (c MeetingContext) VoteRef(item meeting.ItemID, v meeting.Voting) VoteRef {
 func (c MeetingContext) HasPendingBallot(item meeting.ItemID, vote meeting.VoteID) bool {
 	return slices.ContainsFunc(c.View.Outbox, func(p replica.OutboxCommand) bool {
 		cast, ok := p.Command.(meeting.CastVote)
-		return ok && !p.Acknowledged && cast.Item == item && cast.Vote == vote && (cast.Person == "" || cast.Person == c.Me)
+		return ok && !p.Acknowledged && cast.Item == item && cast.Vote == vote && c.IsMe(cast.Person)
 	})
 }
 

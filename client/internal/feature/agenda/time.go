@@ -55,7 +55,7 @@ func NextTimedChange(v session.View, deviceTime time.Time) time.Duration {
 		}
 	}
 	for _, p := range v.Outbox {
-		if _, ok := p.Command.(meeting.ShowPage); ok && !p.Acknowledged {
+		if v.ConnState == session.ConnLive && !p.Acknowledged {
 			consider(p.At.Add(unsentWarningDelay))
 		}
 	}

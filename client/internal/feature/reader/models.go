@@ -37,6 +37,7 @@ type View struct {
 	CanTurnPageForAll                                    bool // page turns apply to everyone
 	CanPresentCurrentPage                                bool // present this page to everyone
 	CanRequestPresenterRole, CanWithdrawPresenterRequest bool // request to become the presenter
+	IsPresenterRequestUnsent                             bool // it is delayed on this device
 	CanTakePresenterRole                                 bool // become the presenter immediately (chair only)
 	CanReturnAllToPresenter                              bool
 	// ReadingAheadForbidden means that the chair does not let readers go ahead of the presenter. LastAllowedPage is

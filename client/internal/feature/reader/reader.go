@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -49,6 +50,7 @@ func (c meetingContext) fillPresenterActions(out *View) {
 	}
 	out.CurrentItem = cur
 	out.CanWithdrawPresenterRequest = c.WouldCommandChangeState(meeting.CancelPresenterRequest{Item: cur, Person: c.Me})
+	out.IsPresenterRequestUnsent = agenda.HasDelayed(c.MeetingContext, func(r meeting.RequestPresenter) bool { return r.Item == cur })
 	out.CanTakePresenterRole = c.WouldCommandChangeState(meeting.GivePresenter{Item: cur, To: c.Me})
 	out.CanRequestPresenterRole = !out.CanTakePresenterRole && c.WouldCommandChangeState(meeting.RequestPresenter{Item: cur})
 	out.CanReturnAllToPresenter = c.WouldCommandChangeState(meeting.RecallFollowers{Item: cur})

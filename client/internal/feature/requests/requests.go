@@ -29,6 +29,8 @@ type View struct {
 	CanRequestAssistance bool
 	// OwnRequests lists the user's open requests and their most recent one.
 	OwnRequests []secretariat.ServiceRequest
+	// UnsentRequests are those of OwnRequests that are delayed on this device.
+	UnsentRequests []secretariat.ServiceRequestID
 	// CanHandleRequests means that the user handles other people's requests. OpenRequests lists the open ones, oldest
 	// first.
 	CanHandleRequests bool
@@ -74,6 +76,9 @@ func buildView(c agenda.MeetingContext) View {
 	for n, request := range s.Inboxes[c.Me].ServiceRequests {
 		if request.IsPending() || n == len(s.Inboxes[c.Me].ServiceRequests)-1 {
 			out.OwnRequests = append(out.OwnRequests, request)
+		}
+		if request.IsPending() && agenda.HasDelayed(c, func(r meeting.RequestService) bool { return r.Call == request.ID }) {
+			out.UnsentRequests = append(out.UnsentRequests, request.ID)
 		}
 	}
 	if out.CanHandleRequests {

@@ -75,3 +75,13 @@ func TestAnnouncementsShowUntilDismissed(t *testing.T) {
 		t.Errorf("hours later: %+v", all)
 	}
 }
+
+func TestOnlyTheQueuedRequestIsUnsent(t *testing.T) {
+	m := agendatest.New(t)
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("ngan", meeting.RequestService{Call: "a", Type: secretariat.ServiceKindWater})
+	v := m.OfflineView("ngan", meeting.RequestService{Call: "b", Type: secretariat.ServiceKindPen})
+	if got := buildView(agenda.NewMeetingContext(v, "m", agendatest.CommandTime)).UnsentRequests; len(got) != 1 || got[0] != "b" {
+		t.Errorf("unsent: %v", got)
+	}
+}

@@ -29,6 +29,8 @@ type SpeakerQueueView struct {
 	Topic           string
 	HasPointOfOrder bool
 	QueueLength     int
+	// IsRequestUnsent means that the user's request is delayed on this device, so QueuePosition is only a prediction.
+	IsRequestUnsent bool
 	// QueueClosed is true if the queue accepts only points of order (objections about procedure).
 	QueueClosed                           bool
 	CanRequestToSpeak, CanWithdrawRequest bool
@@ -104,6 +106,7 @@ func floorView(c agenda.MeetingContext) SpeakerQueueView {
 	if out.QueuePosition > 0 {
 		own := f.Requests[out.QueuePosition-1]
 		out.RequestKind, out.Topic = own.Kind, own.Topic
+		out.IsRequestUnsent = agenda.HasDelayed(c, func(r meeting.RequestFloor) bool { return r.Item == s.Current && c.IsMe(r.Person) })
 	}
 	out.CanRequestToSpeak = c.WouldCommandChangeState(meeting.RequestFloor{Item: s.Current, Type: floor.NewPoint}) && out.QueuePosition == 0
 	out.CanRaisePointOfOrder = c.WouldCommandChangeState(meeting.RequestFloor{Item: s.Current, Type: floor.PointOfOrder})

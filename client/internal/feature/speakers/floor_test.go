@@ -47,3 +47,22 @@ func TestFloorViewByRole(t *testing.T) {
 		t.Errorf("the next one gets %v", v.TimeLimit)
 	}
 }
+
+func TestRequestAndQuestionAreUnsentWhileOffline(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 0)
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	m.MustExecute("van", meeting.EnableQuestions{On: true})
+	queue := func(cmd meeting.Command) agenda.MeetingContext {
+		return agenda.NewMeetingContext(m.OfflineView("ngan", cmd), "m", agendatest.CommandTime)
+	}
+	if !floorView(queue(meeting.RequestFloor{Item: "1", Type: floor.NewPoint})).IsRequestUnsent {
+		t.Error("the request to speak looks registered")
+	}
+	c := queue(meeting.AskQuestion{Item: "1", Question: "q", To: "van", Text: "Bao giờ?"})
+	if !questionsView(c).Rows[0].IsUnsent || floorView(c).IsRequestUnsent {
+		t.Error("only the question should be unsent")
+	}
+}

@@ -138,13 +138,15 @@ func itemTimeLeft(item agenda.ItemRow) string {
 
 // voteCard builds the card of a vote. It shows the question, the result, or that the user is asked for a written opinion.
 func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, ShowsCheckMark: v.ResultAnnounced && !v.Verdict.IsNotAdopted() || v.UserGaveOpinion},
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, ShowsCheckMark: v.ResultAnnounced && !v.Verdict.IsNotAdopted() || v.UserGaveOpinion && !v.IsUnsent},
 		Title: display.TruncateForPreview(v.Question), ShowChevron: true}
 	switch {
 	case v.IsUndecided:
 		data.Title, data.ShowChevron, onTap = i18n.Join(": ", i18n.T("vote.title"), data.Title), false, nil
 	case v.ResultAnnounced:
 		data.Subtitle = v.ResultText.Render(i18n.T)
+	case v.IsUnsent:
+		data.Chips = []*widget.Chip{display.UnsentChip()}
 	case v.UserGaveOpinion:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.answered"), widget.ChipPositive).WithIcon(icons.Check)}
 	case v.NeedsOpinion:

@@ -51,7 +51,7 @@ func (a *Area) buildReplyButtons(meetingID string, invitation agenda.InvitationS
 
 // invitationHelp returns the earlier date, if any, and the user's reply or why one is needed now.
 func invitationHelp(m agenda.MeetingView) string {
-	moved, help := m.Rescheduled, invitationReplyText(m.Invitation.Answer)
+	moved, help := m.Rescheduled, invitationReplyText(m.Invitation)
 	if help == "" && !m.Starts.IsZero() && !moved.Starts.IsZero() && !moved.Starts.Equal(m.Starts) {
 		help = i18n.T("schedule.answer_again")
 	} else if m.Invitation.Reminded {
@@ -64,14 +64,18 @@ func invitationHelp(m agenda.MeetingView) string {
 }
 
 // invitationReplyText describes a reply, or returns "" if there is none.
-func invitationReplyText(answer meeting.RSVP) string {
+func invitationReplyText(invitation agenda.InvitationStatus) string {
+	answer := invitation.Answer
 	if answer.Reply == "" {
 		return ""
+	}
+	label, _ := display.InvitationReplyLabel(answer.Reply)
+	if invitation.IsUnsent {
+		return display.JoinWithDots(label, answer.Name, i18n.T("state.will_send"))
 	}
 	if answer.Reply == meeting.SendsSubstitute {
 		return display.JoinWithDots(i18n.T("rsvp.said_stand_in", answer.Name), answer.Position, answer.Reason)
 	}
-	label, _ := display.InvitationReplyLabel(answer.Reply)
 	return display.JoinWithDots(i18n.T("rsvp.said", label), answer.Reason)
 }
 

@@ -117,8 +117,10 @@ func (v *Page) peopleTab() display.Section {
 		quorum = i18n.FormatQuorum(q.Present, q.Members, q.Needed)
 	}
 	return display.Section{Model: []any{people.Model, quorum}, Draw: func() (out []fyne.CanvasObject) {
-		own := invitationReplyText(m.Invitation.Answer)
-		if in := m.CheckIn; in.Presence == attendance.Present && !in.Since.IsZero() {
+		own := invitationReplyText(m.Invitation)
+		if in := m.CheckIn; in.IsUnsent {
+			own = display.JoinWithDots(i18n.T("attendance.title"), i18n.T("state.will_send"))
+		} else if in.Presence == attendance.Present && !in.Since.IsZero() {
 			own = i18n.T("attendance.noted", datefmt.Time(in.Since.Local()))
 		}
 		if own != "" {

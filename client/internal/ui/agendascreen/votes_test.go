@@ -105,3 +105,13 @@ func TestPreparedVoteIsListedButOpensNothing(t *testing.T) {
 		t.Error("want a row that cannot be tapped")
 	}
 }
+
+func TestQueuedOpinionIsNotShownAsSent(t *testing.T) {
+	f := fakeWithVotes()
+	f.MeetingView.Items[2].Votes[1].IsUnsent = true
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	areaUnderTest(s).OpenItem("m", "i3")
+	if s.ShowsText(i18n.T("vote.ahead.answered")) || !s.ShowsText(i18n.T("state.unsent")) {
+		t.Error("the opinion looks sent")
+	}
+}

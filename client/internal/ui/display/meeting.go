@@ -146,3 +146,16 @@ func PresentedTitle(presenting agenda.PresentationView, maxRunes int) string {
 	}
 	return title
 }
+
+// UnsentChip marks a change that has not reached the server.
+func UnsentChip() *widget.Chip {
+	return widget.NewChip(i18n.T("state.unsent"), widget.ChipOffline).WithIcon(icons.CloudOff)
+}
+
+// PresenterRequestChip shows whether the user's request to present waits for the network or for the chair.
+func PresenterRequestChip(isUnsent bool) *widget.Chip {
+	if isUnsent {
+		return UnsentChip().WithIcon(icons.Presentation)
+	}
+	return widget.NewChip(i18n.T("presenter.ask_waits"), widget.ChipAccent).WithIcon(icons.Presentation)
+}

@@ -232,6 +232,9 @@ func buildInvitationReplyChips(i agenda.InvitationStatus) []*widget.Chip {
 	if i.Answer.Reply == "" {
 		return nil
 	}
+	if i.IsUnsent {
+		return []*widget.Chip{display.UnsentChip()}
+	}
 	word, icon := display.InvitationReplyLabel(i.Answer.Reply)
 	if i.Answer.Reply == meeting.Coming {
 		return []*widget.Chip{widget.NewChip(i18n.T("home.confirmed"), widget.ChipPositive).WithIcon(icon)}

@@ -151,7 +151,7 @@ func (r *Page) statusChips() (out []fyne.CanvasObject) {
 		out = append(out, r.presentingChip().WithIcon(icons.Presentation))
 	}
 	if v.CanWithdrawPresenterRequest {
-		out = append(out, widget.NewChip(i18n.T("presenter.ask_waits"), widget.ChipAccent).WithIcon(icons.Presentation))
+		out = append(out, display.PresenterRequestChip(v.IsPresenterRequestUnsent))
 	}
 	if o := cmp.Or(r.pageIndicator(), r.reflow.topBarButton()); o != nil {
 		out = append(out, o)

@@ -1,6 +1,8 @@
 package requestscreen
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"github.com/google/uuid"
@@ -132,7 +134,11 @@ func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceReque
 func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("service.need"), widget.StyleHeading)}
 	for _, c := range v.requestsView.OwnRequests {
-		caption := widget.NewText(display.JoinWithDots(serviceRequestKindLabel(c.Kind), serviceRequestStateLabel(c)), widget.StyleBody)
+		state := serviceRequestStateLabel(c)
+		if slices.Contains(v.requestsView.UnsentRequests, c.ID) {
+			state = i18n.T("vote.waiting")
+		}
+		caption := widget.NewText(display.JoinWithDots(serviceRequestKindLabel(c.Kind), state), widget.StyleBody)
 		if !c.IsPending() {
 			objects = append(objects, caption)
 			continue

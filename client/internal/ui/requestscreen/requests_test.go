@@ -7,6 +7,7 @@ import (
 
 	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/requests"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -94,5 +95,14 @@ func TestServiceCallScreenshots(t *testing.T) {
 			uitest.AssertAccessible(t, s.Window.Canvas())
 			s.AssertMessagesDisturbNothing()
 		})
+	}
+}
+
+func TestQueuedRequestSaysThatItIsUnsent(t *testing.T) {
+	s := screentest.New(t, screentest.FakeWithServiceCalls(false), screentest.VietnameseOptions(1), screentest.PhoneSize)
+	screensUnderTest(s).Open("m")
+	s.Fake.RequestsView.UnsentRequests = []secretariat.ServiceRequestID{"c0"}
+	if s.Update(); !s.ShowsText(display.JoinWithDots(i18n.T("service.kind.water"), i18n.T("vote.waiting"))) {
+		t.Error("the request looks sent")
 	}
 }

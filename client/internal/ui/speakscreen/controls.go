@@ -31,7 +31,7 @@ type floorControls struct {
 // whole minutes, because a countdown in seconds would make the speaker feel rushed.
 type floorControlsModel struct {
 	HasRequestToSpeakButton, IsLastSpeakingMinute bool
-	CanQueueOtherSpeakers                         bool
+	CanQueueOtherSpeakers, IsRequestUnsent        bool
 	QueuePosition                                 int
 	Kind                                          floor.Kind
 	SpeakingTurnText, SpeakingNote                string
@@ -48,7 +48,7 @@ func (s *floorControls) Model() any {
 	}
 	return floorControlsModel{HasRequestToSpeakButton: s.hasRequestToSpeakButton(), CanQueueOtherSpeakers: s.canQueueOtherSpeakers(),
 		IsLastSpeakingMinute: s.floorView.IsSpeaking && s.floorView.Speaker.InLastMinute(clock.Now()), QueuePosition: s.floorView.QueuePosition, Kind: s.floorView.RequestKind,
-		SpeakingNote: s.floorView.SpeakingNote, SpeakingTurnText: s.speakingTurnText()}
+		SpeakingNote: s.floorView.SpeakingNote, SpeakingTurnText: s.speakingTurnText(), IsRequestUnsent: s.floorView.IsRequestUnsent}
 }
 
 // announceSpeaker has a screen reader name each new speaker.
@@ -122,6 +122,8 @@ func (s *floorControls) Button() fyne.CanvasObject {
 func (s *floorControls) Action() widget.MenuItem {
 	action := widget.MenuItem{Icon: icons.Hand}
 	switch {
+	case s.floorView.IsRequestUnsent:
+		action.Label, action.Run = i18n.T("state.unsent"), s.onTapped
 	case s.floorView.QueuePosition > 0:
 		action.Label, action.Run = i18n.T("floor.turn_short", s.floorView.QueuePosition), s.onTapped
 	case s.canQueueOtherSpeakers(): // that list includes the user
@@ -195,7 +197,11 @@ func (s *floorControls) showOptions() {
 func (s *floorControls) openTopicForm() {
 	topic := shell.TextFieldWithDraft{Field: input.NewTextField(i18n.T("floor.topic"), i18n.T("floor.topic_hint"))}
 	topic.Field.SetText(s.floorView.Topic)
-	s.Shell.ShowForm(shell.FormDialog{Title: i18n.T("floor.turn", s.floorView.QueuePosition), SubmitLabel: i18n.T("floor.topic_send"),
+	title := i18n.T("floor.turn", s.floorView.QueuePosition)
+	if s.floorView.IsRequestUnsent {
+		title = i18n.T("floor.topic_add")
+	}
+	s.Shell.ShowForm(shell.FormDialog{Title: title, SubmitLabel: i18n.T("floor.topic_send"),
 		Objects: []fyne.CanvasObject{topic.Field}, Submit: func() bool {
 			isSent := topic.SubmitText(floor.MaxTopic, func(text string) error { return s.Speakers.SetTopic(s.meetingID, text) })
 			if isSent {

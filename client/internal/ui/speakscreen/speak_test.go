@@ -29,7 +29,7 @@ func viewOfCurrentSpeaker(left time.Duration) speakers.SpeakerQueueView {
 
 func fakeDelegate(v speakers.SpeakerQueueView) *screentest.Fake {
 	f := screentest.SignedInFake()
-	f.FloorView = v
+	f.FloorView, f.ReaderView.Phase = v, meeting.Open
 	f.MeetingView.IsChair, f.MeetingView.IsSecretary, f.MeetingView.Me.Roles = false, false, nil
 	return f
 }
@@ -158,5 +158,14 @@ func TestASecretaryEntersRaisedHands(t *testing.T) {
 		if !s.HasRecordedCommand(meeting.RequestFloor{Item: "i2", Type: floor.NewPoint, Person: p.ID}) {
 			t.Errorf("commands after a tap on %s: %q", p.Name, f.RecordedCommands)
 		}
+	}
+}
+
+func TestQueuedRequestShowsNoTurn(t *testing.T) {
+	s := screentest.New(t, fakeDelegate(viewOfQueuedSpeaker), screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.OpenReader("m")
+	s.Fake.FloorView.IsRequestUnsent = true
+	if s.Update(); s.ShowsText(i18n.T("floor.turn_short", 3)) || !s.ShowsText(i18n.T("state.unsent")) {
+		t.Error("the request looks registered")
 	}
 }

@@ -266,7 +266,7 @@ func taskChips(r tasks.TaskRow) []*widget.Chip {
 		add(i18n.T("reading_list.new"), widget.ChipAccent, icons.Bell)
 	}
 	if r.HasUnsentCommand {
-		add(i18n.T("task.unsent"), widget.ChipOffline, icons.CloudOff)
+		add(i18n.T("state.unsent"), widget.ChipOffline, icons.CloudOff)
 	}
 	return out
 }

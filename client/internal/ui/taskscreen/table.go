@@ -43,7 +43,7 @@ func stateCell(r tasks.TaskRow) table.Cell {
 	key, kind := "task.going", widget.ChipNeutral
 	switch {
 	case r.HasUnsentCommand:
-		key = "task.unsent"
+		key = "state.unsent"
 	case r.State == task.Confirmed:
 		key, kind = "task.confirmed", widget.ChipPositive
 	case r.State == task.Withdrawn:

@@ -8,6 +8,8 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+	"phonghop/shared/replica"
 )
 
 // CommandTime is the time of the first test command.
@@ -71,4 +73,12 @@ func (m *Meeting) View(person meeting.PersonID) session.View {
 	}
 	return session.View{ConnState: session.ConnLive, Me: people[person], Roster: roster.State{Name: "Phòng 1", People: people},
 		Meetings: map[string]meeting.State{"m": m.State}}
+}
+
+// OfflineView executes a command, and returns the view of its sender, whose device has not been able to send it.
+func (m *Meeting) OfflineView(person meeting.PersonID, c meeting.Command) session.View {
+	m.MustExecute(person, c)
+	v := m.View(person)
+	v.ConnState, v.Outbox = session.ConnOffline, []replica.OutboxCommand{{Stream: protocol.MeetingStream("m"), Command: c, At: CommandTime}}
+	return v
 }

@@ -38,7 +38,7 @@ func (d *Section) remindButton(r admin.ItemSubmissionsRow) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.ButtonTinted, func() {
 		err := d.meeting.Submit(meeting.RemindSubmitter{Item: r.Item})
 		if err == nil {
-			d.meeting.ShowSent(i18n.T("approving.remind_done", r.SubmitterName), func() bool { return !d.submissionsOf(r.Item).RemindedAt.IsZero() })
+			d.meeting.ShowReminded(i18n.T("approving.remind_done", r.SubmitterName), func() time.Time { return d.submissionsOf(r.Item).RemindedAt })
 		}
 		d.meeting.ShowCommandResult(err)
 	}).WithIcon(icons.Bell)}

@@ -2,6 +2,7 @@ package documents
 
 import (
 	"testing"
+	"time"
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/deskscreen/desktest"
@@ -34,4 +35,20 @@ func TestSubmissionActions(t *testing.T) {
 			meeting.ReturnSubmission{Item: "i2", Submission: "h1", Text: "Thiếu phụ lục 2"},
 			meeting.RequestSubmission{Item: "i2", From: "ha", Due: "2026-11-18"}, meeting.RequestSubmission{Item: "i5", From: "tuan", Due: "2026-11-18"})
 	})
+}
+
+func TestEarlierReminderDoesNotConfirmANewOne(t *testing.T) {
+	for age, want := range map[time.Duration]bool{0: true, time.Hour: false} {
+		v := desktest.ViewWithDocumentSubmissions()
+		for i := range v.Submissions {
+			v.Submissions[i].RemindedAt = v.Now.Add(-age)
+		}
+		suite.Run(t, v, func(b harness) {
+			b.UI.options.OnSelectItem("i4")
+			b.PressButton(i18n.T("approving.remind"))
+			if got := b.UI.meeting.History.FooterMessage; (got != "") != want {
+				t.Errorf("the last reminder is %v old, and the footer says %q", age, got)
+			}
+		})
+	}
 }

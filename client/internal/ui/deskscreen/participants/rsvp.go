@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -72,7 +73,7 @@ func (pp *Pages) BuildReplySummary() []fyne.CanvasObject {
 	return append(out, widget.NewWrappingRow(6, widget.NewButton(i18n.N("rsvp.remind", v.UnansweredCount), widget.ButtonTinted, func() {
 		err := m.Submit(meeting.RemindInvited{})
 		if err == nil {
-			m.ShowSent(i18n.T("rsvp.remind_done"), func() bool { return !m.View.InvitationResponses.RemindedAt.IsZero() })
+			m.ShowReminded(i18n.T("rsvp.remind_done"), func() time.Time { return m.View.InvitationResponses.RemindedAt })
 		}
 		m.ShowCommandResult(err)
 	}).WithIcon(icons.Bell), widget.NewButton(i18n.T("rsvp.copy_names"), widget.ButtonPlain, func() {
