@@ -83,12 +83,10 @@ func (r *readerBench) measureCheckIns() {
 			early = append(early, p.Person)
 		}
 	}
-	r.srv.signInAs("secretary")
-	r.srv.sendAsChair(meeting.RecordPresence{People: early, As: attendance.Present})
-	secretary := r.srv.sessionToken
 	r.srv.signInChair()
 	r.srv.sendAsChair(meeting.OpenSitting{}, meeting.SetItemState{Item: r.srv.meetingState().Agenda[0], To: meeting.Running})
-	r.srv.sessionToken = secretary
+	r.srv.signInAs("secretary")
+	r.srv.sendAsChair(meeting.RecordPresence{People: early, As: attendance.Present})
 	time.Sleep(checkInTail)
 	r.settle()
 	spans := make([]span, len(late))

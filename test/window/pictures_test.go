@@ -104,8 +104,18 @@ func (p *pictureTour) showHome() error {
 	)
 }
 
+// moveMeetingIfTooEarly lets members check in during the night before the sample meeting, which starts at 08:00.
+func (p *pictureTour) moveMeetingIfTooEarly() error {
+	member := p.members[0].ID
+	m, err := p.sessions[member].MeetingState(p.ctx, sampleMeetingID)
+	if err != nil || m.MayCheckIn(meeting.PersonID(member), time.Now()) {
+		return err
+	}
+	return p.send("van", meeting.Reschedule{Place: m.Place, Starts: time.Now().Truncate(time.Minute), Reason: "Trùng lịch công tác"})()
+}
+
 func (p *pictureTour) startSitting() error {
-	return runAll(
+	return runAll(p.moveMeetingIfTooEarly,
 		p.sendAsEach(p.members, meeting.RecordPresence{As: attendance.Present}),
 		p.send("van", meeting.RecordPresence{As: attendance.Present}),
 		p.send("tuong", meeting.OpenSitting{}, meeting.SetItemState{Item: budgetItem, To: meeting.Running},
