@@ -132,7 +132,15 @@ func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceReque
 
 // buildOwnRequestsSection returns the status of the user's own assistance requests and the controls to make a new one.
 func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("service.need"), widget.StyleHeading)}
+	var buttons []fyne.CanvasObject
+	for _, kind := range secretariat.ServiceKinds {
+		if kind != secretariat.ServiceKindQuestion {
+			buttons = append(buttons, widget.NewButton(serviceRequestKindLabel(kind), widget.ButtonTinted, func() {
+				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.RequestService{Call: secretariat.ServiceRequestID(uuid.NewString()), Type: kind}))
+			}))
+		}
+	}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("service.need"), widget.StyleHeading), widget.NewWrappingRow(theme.Gap, buttons...)}
 	for _, c := range v.requestsView.OwnRequests {
 		state := serviceRequestStateLabel(c)
 		if slices.Contains(v.requestsView.UnsentRequests, c.ID) {
@@ -147,20 +155,12 @@ func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
 			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.SetServiceState{Call: c.ID, State: secretariat.ServiceRequestWithdrawn}))
 		})))
 	}
-	var buttons []fyne.CanvasObject
-	for _, kind := range secretariat.ServiceKinds {
-		if kind != secretariat.ServiceKindQuestion {
-			buttons = append(buttons, widget.NewButton(serviceRequestKindLabel(kind), widget.ButtonTinted, func() {
-				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.RequestService{Call: secretariat.ServiceRequestID(uuid.NewString()), Type: kind}))
-			}))
-		}
-	}
 	v.EnsureField(v.Shell, "call/"+v.meetingID, func() *input.TextField {
 		text := input.NewTextField(i18n.T("service.ask"), "")
 		text.OnSubmitted = func(string) { v.sendQuestion() }
 		return text
 	})
-	return append(objects, widget.NewWrappingRow(theme.Gap, buttons...), v.Field, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.send"), widget.ButtonTinted, v.sendQuestion).WithIcon(icons.Send)))
+	return append(objects, v.Field, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.send"), widget.ButtonTinted, v.sendQuestion).WithIcon(icons.Send)))
 }
 
 func (v *serviceRequestPage) sendQuestion() {

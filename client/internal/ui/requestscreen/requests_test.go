@@ -1,6 +1,7 @@
 package requestscreen
 
 import (
+	"slices"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -11,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
@@ -104,5 +106,24 @@ func TestQueuedRequestSaysThatItIsUnsent(t *testing.T) {
 	s.Fake.RequestsView.UnsentRequests = []secretariat.ServiceRequestID{"c0"}
 	if s.Update(); !s.ShowsText(display.JoinWithDots(i18n.T("service.kind.water"), i18n.T("vote.waiting"))) {
 		t.Error("the request looks sent")
+	}
+}
+
+// Otherwise the second tap of a double tap would land on the button that withdraws the request.
+func TestNewRequestDoesNotMoveTheButtons(t *testing.T) {
+	f := screentest.FakeWithServiceCalls(false)
+	own := f.RequestsView.OwnRequests
+	f.RequestsView.OwnRequests = nil
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	screensUnderTest(s).Open("m")
+	position := func() fyne.Position {
+		all := screentest.FindAll[*widget.Button](s)
+		i := slices.IndexFunc(all, func(b *widget.Button) bool { return b.Label() == i18n.T("service.kind.pen") })
+		return fyne.CurrentApp().Driver().AbsolutePositionForObject(all[i])
+	}
+	before := position()
+	f.RequestsView.OwnRequests = own
+	if s.Update(); position() != before {
+		t.Errorf("the button moved from %v to %v", before, position())
 	}
 }
