@@ -116,6 +116,7 @@ func run(settings settings) {
 	window.SetMaster()
 	var ui shellMessages
 	files := filepicker.FileDialogs{Window: window, Messages: &ui, PDFEngine: pdfEngine}
+	go osfile.ExpirePrintFiles()
 	defer osfile.RemovePrintFiles()
 	screens := app.New(app.ServicesFromController(ctrl), window, shell.Options{
 		Preferences:            settings.preferences(a.Preferences()),

@@ -3,6 +3,7 @@ package protocol
 import (
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"phonghop/shared/text"
 )
@@ -119,7 +120,7 @@ type ArchiveStatus struct {
 
 // Limits of a Dossier.
 const (
-	MaxDossierCode      = 30 // bytes
+	MaxDossierCode      = 30 // runes
 	MaxRetention        = 6
 	MaxDossierDocuments = 300
 	MaxDossierNumber    = 50  // runes
@@ -127,10 +128,11 @@ const (
 	MaxDossierSubject   = 500 // runes
 )
 
-// ValidDossierCode reports whether s is 1 to MaxDossierCode ASCII letters, digits, dots and hyphens.
+// ValidDossierCode reports whether s is 1 to MaxDossierCode ASCII letters, digits, dots and hyphens. It may also
+// have Đ, as in "04.HĐND".
 func ValidDossierCode(s string) bool {
-	const allowed = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789.-"
-	return s != "" && len(s) <= MaxDossierCode && strings.Trim(s, allowed) == ""
+	const allowed = "ĐđABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789.-"
+	return s != "" && utf8.RuneCountInString(s) <= MaxDossierCode && strings.Trim(s, allowed) == ""
 }
 
 // ExportState is the state of an export.

@@ -28,7 +28,7 @@ type (
 		Connected []poll.PersonID `json:"connected,omitempty"`
 		// Loading lists, for the same people, the other participants whose browser is still downloading the client.
 		Loading []poll.PersonID `json:"loading,omitempty"`
-		// Result is sent to whoever runs the vote after the tally, and to the item's audience after the announcement.
+		// Result is sent after the tally as meeting.State.MayPreviewResult allows, and to the item's audience after the announcement.
 		Result *poll.Result `json:"result,omitempty"`
 		Digest string       `json:"digest,omitempty"`
 		// Choices maps each voter to their written opinion, including its text. The server sends it to the person who

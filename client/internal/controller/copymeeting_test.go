@@ -27,7 +27,7 @@ func TestCopyMeeting(t *testing.T) {
 	d.waitFor("agenda", func() bool {
 		return len(d.MeetingAdmin.MeetingEditorView(m.id).Items) == 3 && d.MeetingAdmin.MeetingEditorView(m.id).Status.PendingCommands == 0
 	})
-	if n, ok := d.MeetingAdmin.PreviewCopy(m.id); !ok || !reflect.DeepEqual(n, admin.CopySummary{PersonCount: 4, ItemCount: 2, DocumentCount: 1}) {
+	if n, ok := d.MeetingAdmin.PreviewCopy(m.id); !ok || !reflect.DeepEqual(n, admin.CopySummary{PersonCount: 3, ItemCount: 2, DocumentCount: 1}) {
 		t.Errorf("copyable: %+v %t", n, ok)
 	}
 	if _, ok := d.MeetingAdmin.PreviewCopy("nowhere"); ok {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/chair"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
@@ -65,8 +66,11 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 	delegate.waitFor("questions", func() bool { return delegate.Speakers.Questions(m.id).CanAsk })
 	to := delegate.Speakers.QuestionAddressees(m.id)[0].ID
 	r.DropConnections()
-	delegate.mustSucceed(delegate.Speakers.AskQuestion(m.id, to, "Bao giờ hoàn thành?"))
+	delegate.mustSucceed(delegate.Speakers.AskQuestion(m.id, "", to, "Bao giờ hoàn thành?"))
 	secretary.waitFor("the question", func() bool { return len(secretary.Speakers.Questions(m.id).Rows) == 1 })
+	if step := secretary.Chair.ConsoleView(m.id).NextStep; step.Kind != chair.StepChooseQuestion {
+		t.Errorf("the step while a question waits is %+v", step)
+	}
 	q := secretary.Speakers.Questions(m.id).Rows[0]
 	secretary.mustSucceed(secretary.Speakers.StartAnsweringQuestion(m.id, q.ID))
 	delegate.waitFor("the answer", func() bool {
@@ -76,7 +80,10 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 	secretary.waitFor("the question on the projector and beside the notes", func() bool {
 		return len(secretary.Chair.Projector().Questions) == 1 && len(secretary.Minutes.NotesView(m.id, "", 1).Questions) == 1
 	})
-	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.MarkQuestionAnswered{Item: secretary.currentItem(m.id), Question: q.ID}))
+	if step := secretary.Chair.ConsoleView(m.id).NextStep; step.LabelTranslationKey != "question.settle" || !step.Enabled {
+		t.Errorf("the step during the answer is %+v", step)
+	}
+	secretary.mustSucceed(secretary.Speakers.EndSpeech(m.id, to))
 	delegate.waitFor("the end", func() bool {
 		return len(delegate.Speakers.Questions(m.id).Rows) == 0 && delegate.Speakers.Floor(m.id).Speaker.ID == ""
 	})

@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// Only a secretary can enter an oral vote, and it cannot replace a ballot already cast.
+// Only a secretary can enter an oral vote, and it can replace an earlier entry.
 func TestCastBallotOnBehalfOfVoter(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	h.openVote()
@@ -23,7 +23,9 @@ func TestCastBallotOnBehalfOfVoter(t *testing.T) {
 	h.secretary.waitFor("the vote is open", func() bool { return h.currentVoteRow().CanVoteOnBehalf })
 	h.secretary.mustSucceed(h.secretary.Votes.CastBallotFor(h.voteRef, servertest.Delegate, agree))
 	h.member.waitFor("his ballot", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return !b.MayVote })
-	if err := h.secretary.Votes.CastBallotFor(h.voteRef, servertest.Delegate, poll.Ballot{Marks: []int{1}}); device.ErrorCode(err) != "already_voted" {
-		t.Errorf("a second one: %q", err)
-	}
+	h.secretary.mustSucceed(h.secretary.Votes.CastBallotFor(h.voteRef, servertest.Delegate, poll.Ballot{Marks: []int{1}}))
+	h.secretary.waitFor("the corrected entry", func() bool {
+		row := h.currentVoteRow()
+		return len(row.EnteredBallots) == 1 && row.EnteredBallots[0].Choice.Key == row.Choices[1].Label.Key
+	})
 }

@@ -293,7 +293,7 @@ func (d *sessionScenario) askQuestion(asker, addressee meeting.PersonID, minutes
 	own.waitFor("questions are taken", func() bool {
 		return own.Speakers.Questions(d.meetingID).CanAsk && own.Speakers.Floor(d.meetingID).Item == d.chair.Speakers.Floor(d.meetingID).Item
 	})
-	d.mustSucceed(own.Speakers.AskQuestion(d.meetingID, addressee, "Bao giờ hoàn thành?"))
+	d.mustSucceed(own.Speakers.AskQuestion(d.meetingID, "", addressee, "Bao giờ hoàn thành?"))
 	d.chair.waitFor("the question", func() bool { return len(d.chair.Speakers.Questions(d.meetingID).Rows) == 1 })
 	q := d.chair.Speakers.Questions(d.meetingID).Rows[0].ID
 	d.mustSucceed(d.chair.Speakers.StartAnsweringQuestion(d.meetingID, q))

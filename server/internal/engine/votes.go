@@ -310,7 +310,7 @@ type VoteView struct {
 	Voting meeting.Voting
 	// WhyMayNotVote is empty if the person holds a seat and may use it now.
 	WhyMayNotVote meeting.Code
-	// CanManage is true if the person runs the vote and sees the result first.
+	// CanManage is true if the person runs the vote.
 	CanManage bool
 	// OwnBallot is the person's ballot in a non-secret vote, or nil.
 	OwnBallot *poll.Ballot
@@ -351,10 +351,11 @@ func voteViewFor(s meeting.State, person meeting.PersonID, item meeting.ItemID, 
 	if b, voted := s.BallotOf(item, vote, person); voted {
 		out.OwnBallot = &b
 	}
-	if out.CanManage {
+	mayPreview := s.MayPreviewResult(person, out.Voting)
+	if mayPreview {
 		out.Voting = s.Sealed[item].Votes[vote].Preview(out.Voting)
 	}
-	if v := out.Voting; v.WasAnnounced() || v.HasResult() && out.CanManage {
+	if v := out.Voting; v.WasAnnounced() || v.HasResult() && mayPreview {
 		out.Result, out.Digest = &v.Result, v.Digest
 	}
 	return out, true

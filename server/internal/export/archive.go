@@ -125,15 +125,35 @@ func (e *dossierEntry) indexRow(zone *time.Location) []string {
 	return []string{number, date, subject, e.Issuer, strconv.Itoa(e.Pages)}
 }
 
+// indexSubject returns what follows the kind and the number of a document in the dossier's index.
+func indexSubject(s meeting.State, v meeting.OfficialVersion) string {
+	item, id, _ := v.Ref.Vote()
+	if vote, ok := s.Contents[item].FindVote(id); ok && v.Ref.Type == official.Resolution && v.Subject == "" && v.Source.Hash == "" {
+		if matter := s.Contents[item].MatterOf(vote); matter.NeedsResolution() {
+			return report.ResolutionSubject(matter)
+		}
+	}
+	subject := cmp.Or(s.OfficialSubject(v.Ref, v.Version), s.Title)
+	if topic, ok := strings.CutPrefix(subject, s.OfficialKindTitle(v.Ref)+" về "); ok {
+		return "Về " + topic
+	}
+	return subject
+}
+
 // issuedDocuments lists every version that was issued. A scan is followed by the approved PDF/A, which has the text.
 func (j *Job) issuedDocuments(s meeting.State, office org.State) (out []dossierEntry) {
-	for _, v := range s.ReadableOfficialVersions(j.Person.ID) {
+	kinds := official.AllKinds()
+	bySeriesAndNumber := func(a, b meeting.OfficialVersion) int {
+		return cmp.Or(slices.Index(kinds, a.Ref.Type.Series())-slices.Index(kinds, b.Ref.Type.Series()),
+			a.Number.Day().Year()-b.Number.Day().Year(), a.Number.Serial-b.Number.Serial)
+	}
+	for _, v := range slices.SortedStableFunc(slices.Values(s.ReadableOfficialVersions(j.Person.ID)), bySeriesAndNumber) {
 		if !v.WasIssued() || v.Ref.Item != "" && !j.includesItem(s, v.Ref.Item) {
 			continue
 		}
 		e := dossierEntry{at: v.Issued.At, item: v.Ref.RouteItem(), hash: v.ArchivalFile().Hash, issued: v, Document: sip.Document{
-			Kind: v.Ref.Type.TitleWithKey(v.Ref.Key), Date: v.Issued.At, Issuer: office.IssuerName(s.Body, v.Issuing.Issuer),
-			Subject: s.OfficialTitle(v) + ": " + cmp.Or(s.OfficialSubject(v.Ref, v.Version), s.Title),
+			Kind: s.OfficialKindTitle(v.Ref), Date: v.Issued.At, Issuer: office.IssuerName(s.Body, v.Issuing.Issuer),
+			Subject: s.OfficialTitle(v) + ": " + indexSubject(s, v),
 			Pages:   v.LatestFile().Pages, Scanned: v.Scan.Hash != "", Restricted: v.Ref.Item != ""}}
 		if v.Number.Serial > 0 {
 			e.Number, e.Symbol, e.Date = v.Number.Text(""), v.Issuing.Symbol, v.Number.Day()

@@ -37,6 +37,10 @@ type Question struct {
 	State QuestionState `json:"state,omitempty"`
 	// AskedEarlier means that the question was asked during another item, and moved to this one at Since.
 	AskedEarlier bool `json:"asked_earlier,omitempty"`
+	// Entered means that a secretary or the chair entered the question for the asker.
+	Entered bool `json:"entered,omitempty"`
+	// Late means that the question arrived after its item, so it was written before Since.
+	Late bool `json:"late,omitempty"`
 	// AnsweredAt is when the question was marked as answered, or zero.
 	AnsweredAt time.Time `json:"answered_at,omitzero"`
 }

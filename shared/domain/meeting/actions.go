@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/secretariat"
 )
 
@@ -73,6 +74,20 @@ func speechOfNote(x Sitting, n secretariat.Note) action {
 	return action{refusal: PersonSpoke, from: x.Started, to: x.Ended, approximate: true}
 }
 
+// SpokeWhileAbsent returns, sorted, the members who spoke in a sitting at a time when the roll call has them absent.
+func (s State) SpokeWhileAbsent() (out []PersonID) {
+	for n := range s.Sittings {
+		attended := s.AttendanceAt(n + 1)
+		for who, actions := range s.actionsIn(n + 1) {
+			contradicts := func(a action) bool { return a.refusal == PersonSpoke && !a.isPossibleDuring(attended[who].Stay()) }
+			if s.People[who].Member && slices.ContainsFunc(actions, contradicts) {
+				out = append(out, who)
+			}
+		}
+	}
+	return sortedPeople(out)
+}
+
 // actionsIn returns what each person did in an existing sitting, as far as the loaded streams show.
 func (s State) actionsIn(number int) map[PersonID][]action {
 	x, out := s.Sittings[number-1], map[PersonID][]action{}
@@ -96,7 +111,7 @@ func (s State) actionsIn(number int) map[PersonID][]action {
 			add(speech.Person, PersonSpoke, speech.From)
 		}
 		for _, q := range f.Questions {
-			if !q.AskedEarlier {
+			if !q.AskedEarlier && !q.Entered && !q.Late && q.State != floor.Withdrawn {
 				add(q.Asker, PersonSpoke, q.Since)
 			}
 			add(q.To, PersonSpoke, q.AnsweredAt)
@@ -123,7 +138,7 @@ func (s State) actionsIn(number int) map[PersonID][]action {
 func addVoters(actions map[PersonID][]action, v Voting, register attendance.Register) {
 	if v.Cause == ClosedByManualTally && !v.State.IsVoid() {
 		for _, who := range v.Roll.Present() {
-			actions[who] = append(actions[who], action{refusal: PersonVoted, from: v.Opened, to: v.Opened, inRoom: true})
+			actions[who] = append(actions[who], action{refusal: PersonVoted, from: v.Opened, to: v.Closed, approximate: v.Closed.After(v.Opened), inRoom: true})
 		}
 	}
 	whole := action{refusal: PersonVoted, from: v.Opened, to: cmp.Or(v.Closed, v.CancelledAt, v.Opened.Add(MaxVoteDuration)), inRoom: true}

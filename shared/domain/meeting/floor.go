@@ -173,7 +173,8 @@ func (c Content) applyFloor(e Event) (Content, bool) {
 	case SpeakerListClosed:
 		c.Floor.Closed = b.On
 	case QuestionAsked:
-		c.Floor = c.Floor.AddQuestion(floor.Question{ID: b.Question, Asker: b.Asker, To: b.To, Text: b.Text, Since: e.At, AskedEarlier: b.AskedEarlier})
+		c.Floor = c.Floor.AddQuestion(floor.Question{ID: b.Question, Asker: b.Asker, To: b.To, Text: b.Text, Since: e.At, AskedEarlier: b.AskedEarlier,
+			Late: b.Late, Entered: e.For == b.Asker && !b.AskedEarlier})
 	case QuestionStateSet:
 		c.Floor = c.Floor.SetQuestionState(b.Question, b.State, e.At)
 	case FloorCleared:
@@ -389,8 +390,13 @@ func (d *decision) endSpeech(c EndSpeech) error {
 			return err
 		}
 	}
-	if c.Person != "" && d.state.Contents[c.Item].Floor.Speech.Person == c.Person {
+	if f := d.state.Contents[c.Item].Floor; c.Person != "" && f.Speech.Person == c.Person {
 		d.emit(c.Item, SpeechEnded{})
+		for _, q := range f.Questions {
+			if f.IsBeingAnswered(q) {
+				d.emit(c.Item, QuestionStateSet{q.ID, floor.Answered})
+			}
+		}
 	}
 	return nil
 }

@@ -122,7 +122,7 @@ func (s State) ReadableOfficialVersions(who PersonID) (out []OfficialVersion) {
 // OfficialTitle returns the Vietnamese name of a version, such as "Biên bản số 07/BB-UBND". It never has the title of
 // an item.
 func (s State) OfficialTitle(v OfficialVersion) string {
-	title := v.Ref.Type.TitleWithKey(v.Ref.Key)
+	title := s.OfficialKindTitle(v.Ref)
 	if v.Ref.Item != "" {
 		title += " nội dung " + s.ItemNumber(v.Ref.Item)
 	}

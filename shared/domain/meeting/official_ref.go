@@ -110,6 +110,15 @@ func (s State) officialRefsOfVotes(item ItemID) (out []OfficialRef) {
 	return out
 }
 
+// OfficialKindTitle returns the Vietnamese name of a document's kind, as its heading has it.
+func (s State) OfficialKindTitle(ref OfficialRef) string {
+	item, id, _ := ref.Vote()
+	if v, ok := s.Contents[item].FindVote(id); ok && ref.Type == official.VoteProtocol {
+		return v.ProtocolTitle()
+	}
+	return ref.Type.TitleWithKey(ref.Key)
+}
+
 // AcceptsSubject reports whether the document's settings may have a subject.
 func (r OfficialRef) AcceptsSubject() bool { return r.IsAdded() || r.Type == official.Resolution }
 
@@ -162,8 +171,9 @@ func adoptedTitle(draft string) string {
 }
 
 // NeedsOfficial reports whether the dossier is incomplete without a document. Many meetings do without the other kinds.
+// A council decides by resolution, and needs no notice of conclusions.
 func (s State) NeedsOfficial(ref OfficialRef) bool {
-	if ref.Item != "" && !s.Items[ref.Item].WasDiscussed() {
+	if ref.Item != "" && !s.Items[ref.Item].WasDiscussed() || ref.Type == official.Notice && !ref.IsAdded() && s.Address == Deputy {
 		return false
 	}
 	return ref.Type == official.Minutes || ref.Type == official.Resolution || ref.Type == official.OpinionSummary || ref.IsAdded() ||

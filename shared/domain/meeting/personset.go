@@ -3,6 +3,7 @@ package meeting
 import (
 	"encoding/json"
 	"iter"
+	"slices"
 )
 
 // PersonSet is an immutable set of people, sorted by ID. With returns a copy that shares nearly all memory with the
@@ -23,6 +24,14 @@ func (p PersonSet) With(who PersonID) PersonSet {
 		return p
 	}
 	return PersonSet{p.all.With(who, struct{}{})}
+}
+
+// Without returns a copy that lacks the person. If it has to remove them, its cost is linear in Len.
+func (p PersonSet) Without(who PersonID) PersonSet {
+	if !p.Has(who) {
+		return p
+	}
+	return NewPersonSet(slices.DeleteFunc(p.List(), func(other PersonID) bool { return other == who })...)
 }
 
 // Has reports whether the person is in the set.

@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"cmp"
 	"slices"
 
 	"phonghop/shared/domain/floor"
@@ -14,14 +15,19 @@ type (
 	EnableQuestions struct {
 		On bool `json:"on"`
 	}
-	// AskQuestion asks a participant a formal question about the running item. The client chooses the ID.
+	// AskQuestion asks a participant a formal question about the running item or an earlier one. The client chooses the ID.
+	// A secretary or the chair may set Person to enter the question of someone who asks aloud or on paper.
 	AskQuestion struct {
 		Item     ItemID           `json:"item"`
 		Question floor.QuestionID `json:"question"`
+		Person   PersonID         `json:"person,omitempty"`
 		To       PersonID         `json:"to"`
 		Text     string           `json:"text"`
+		// Sitting is the 1-based sitting in which it was written. Unless that is in progress, Item must be running.
+		Sitting int `json:"sitting,omitempty"`
 	}
-	// WithdrawQuestion withdraws the actor's own unanswered question. The chair may withdraw anyone's.
+	// WithdrawQuestion withdraws the actor's own unanswered question. The chair may withdraw anyone's, and a secretary
+	// an entered one that has not been called.
 	WithdrawQuestion struct {
 		Item     ItemID           `json:"item"`
 		Question floor.QuestionID `json:"question"`
@@ -54,6 +60,7 @@ type (
 		To           PersonID         `json:"to"`
 		Text         string           `json:"text"`
 		AskedEarlier bool             `json:"asked_earlier,omitempty"`
+		Late         bool             `json:"late,omitempty"` // it arrived after its item
 	}
 	// QuestionStateSet changes the state of a question.
 	QuestionStateSet struct {
@@ -143,32 +150,45 @@ func (d *decision) decideQuestionCommand(c Command) error {
 	return newRefusal(UnknownKind, c.Kind())
 }
 
+// requireItemOpenToQuestions also accepts an unrestricted item that has had its turn, because a command may have waited on a device.
+func (d *decision) requireItemOpenToQuestions(id ItemID) error {
+	item, err := d.findItemVisibleToActor(id)
+	if err != nil || d.state.isSittingInProgress() && item.WasDiscussed() && !item.Restricted {
+		return err
+	}
+	return d.requireRunningItem(id)
+}
+
 func (d *decision) askQuestion(c AskQuestion) error {
-	if err := d.requireRunningItem(c.Item); err != nil {
+	if err := d.requireItemOpenToQuestions(c.Item); err != nil {
+		return err
+	}
+	asker := cmp.Or(c.Person, d.actor.Person)
+	if err := d.requireMayManageRequestToSpeak(c, asker); err != nil {
 		return err
 	}
 	body, ok := text.CleanParagraphs(c.Text, 1, floor.MaxQuestionText)
 	f := d.state.Contents[c.Item].Floor
 	old, there := f.Question(c.Question)
 	switch {
-	case !d.state.maySpeak(d.actor.Person, c.Item):
+	case !d.state.maySpeak(asker, c.Item):
 		return newRefusal(NotAllowed, c.Kind())
 	case !text.ValidID(string(c.Question)):
 		return newRefusal(Invalid, "question")
 	case !ok:
 		return newRefusal(Invalid, "text")
-	case there && old.Asker == d.actor.Person && old.To == c.To && old.Text == body:
+	case there && old.Asker == asker && old.To == c.To && old.Text == body:
 		return nil
 	case there || d.state.hasQuestion(c.Question):
 		return newRefusal(IDAlreadyUsed, "question")
-	case !d.state.AcceptsQuestions():
+	case !d.state.AcceptsQuestions(), c.Item != d.state.Current && c.Sitting != len(d.state.Sittings):
 		return newRefusal(BadState, "questions")
-	case c.To == d.actor.Person || !d.state.maySpeak(c.To, c.Item):
+	case c.To == asker || !d.state.maySpeak(c.To, c.Item):
 		return newRefusal(NotFound, "to")
-	case f.CountQuestionsBy(d.actor.Person) >= floor.MaxQuestionsPerPerson || f.CountOpenQuestions() >= floor.MaxQuestions:
+	case f.CountQuestionsBy(asker) >= floor.MaxQuestionsPerPerson || f.CountOpenQuestions() >= floor.MaxQuestions:
 		return newRefusal(TooMany, "questions")
 	}
-	d.emit(c.Item, QuestionAsked{Question: c.Question, Asker: d.actor.Person, To: c.To, Text: body})
+	d.emit(c.Item, QuestionAsked{Question: c.Question, Asker: asker, To: c.To, Text: body, Late: c.Item != d.state.Current})
 	return nil
 }
 
@@ -181,7 +201,7 @@ func (s State) hasQuestion(id floor.QuestionID) bool {
 
 // findQuestion returns a question of the running item, or one that waits in another item.
 func (d *decision) findQuestion(running ItemID, id floor.QuestionID) (ItemQuestion, error) {
-	if err := d.requireRunningItem(running); err != nil {
+	if err := d.requireItemOpenToQuestions(running); err != nil {
 		return ItemQuestion{}, err
 	}
 	if q, ok := d.state.Contents[running].Floor.Question(id); ok {
@@ -212,7 +232,8 @@ func (d *decision) withdrawQuestion(c WithdrawQuestion) error {
 	if err != nil {
 		return err
 	}
-	if q.Asker != d.actor.Person {
+	undoesEntry := q.Entered && q.State != floor.CalledForAnswer && d.state.People[d.actor.Person].HasRole(Secretary)
+	if q.Asker != d.actor.Person && !undoesEntry {
 		if err := d.requireChair(c); err != nil {
 			return err
 		}

@@ -1,11 +1,13 @@
 package meeting_test
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
 
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 )
@@ -184,5 +186,53 @@ func TestQuestionWaitsForALaterItem(t *testing.T) { // [C21]
 	}
 	if questionState(w, "waits") != floor.Moved || questionState(w, "withdrawn") != floor.Withdrawn {
 		t.Errorf("the earlier item has %+v", w.state.Contents["alpha"].Floor.Questions)
+	}
+}
+
+func TestSecretaryEntersAndWithdrawsAnotherPersonsQuestion(t *testing.T) {
+	w := newOpenMeeting(t)
+	w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
+	ask := askQuestion("q1", viceChair, "Vì sao chậm?")
+	ask.Person = member
+	wantRefusal(t, w, delegate, ask, meeting.NotAllowed)
+	w.mustDo(t, secretary, ask)
+	w.mustDo(t, secretary, ask) // a resend
+	if q, _ := w.state.Contents["alpha"].Floor.Question("q1"); q.Asker != member {
+		t.Errorf("asked by %q", q.Asker)
+	}
+	w.mustDo(t, secretary, meeting.WithdrawQuestion{Item: "alpha", Question: "q1"})
+	w.mustDo(t, member, askQuestion("own", viceChair, "Bao giờ xong?"))
+	wantRefusal(t, w, secretary, meeting.WithdrawQuestion{Item: "alpha", Question: "own"}, meeting.NotAllowed)
+	ask.Question, ask.Person = "q2", "stranger"
+	wantRefusal(t, w, secretary, ask, meeting.NotAllowed)
+}
+
+func TestQuestionThatArrivesAfterItsItemStillWaits(t *testing.T) { // [C21]
+	w := newOpenMeeting(t)
+	w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done})
+	ask := askQuestion("q1", viceChair, "Vì sao chậm?")
+	wantRefusal(t, w, member, ask, meeting.BadState) // from no known sitting
+	ask.Sitting = 1
+	w.mustDo(t, member, ask)
+	if got := w.state.OpenQuestions(chair); len(got) != 1 || !got[0].Late {
+		t.Errorf("waiting: %+v", got)
+	}
+	w.mustDo(t, member, meeting.WithdrawQuestion{Item: "alpha", Question: "q1"})
+}
+
+func TestSpeechOfAnAbsentMemberIsReported(t *testing.T) {
+	w := newOpenMeeting(t)
+	for _, c := range []meeting.Command{
+		meeting.GiveFloor{Item: "alpha", To: viceChair},
+		meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Left},
+		meeting.GiveFloor{Item: "alpha", To: member},
+		meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Present},
+	} {
+		w.now = w.now.Add(5 * time.Minute)
+		w.mustDo(t, secondSecretary, c)
+	}
+	if got := w.state.SpokeWhileAbsent(); !slices.Equal(got, []meeting.PersonID{member}) {
+		t.Errorf("got %v", got)
 	}
 }

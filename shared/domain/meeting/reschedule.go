@@ -41,6 +41,11 @@ type RescheduleRecord struct {
 // AwaitsSitting reports whether the meeting is published or adjourned, which is when it can be rescheduled.
 func (s State) AwaitsSitting() bool { return s.Phase == Published || s.Phase == Adjourned }
 
+// WasRescheduledBeforeOpening reports whether Rescheduled is about the first sitting, and not the date of a further one.
+func (s State) WasRescheduledBeforeOpening() bool {
+	return !s.Rescheduled.At.IsZero() && (len(s.Sittings) == 0 || !s.Rescheduled.At.After(s.Sittings[0].Started))
+}
+
 // IsPostponed reports whether a published meeting has lost its date, and has no new one yet.
 func (s State) IsPostponed() bool { return s.Phase == Published && !s.Rescheduled.PostponedAt.IsZero() }
 

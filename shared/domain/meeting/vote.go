@@ -110,10 +110,14 @@ type Voting struct {
 	Closed          time.Time  `json:"closed,omitzero"`
 	CancelledAt     time.Time  `json:"cancelled_at,omitzero"`
 	Cause           CloseCause `json:"cause,omitempty"`
+	// Posed is when the question was displayed, or zero.
+	Posed time.Time `json:"posed,omitzero"`
 	// Key is the public key for a secret vote's ballots: a DER SubjectPublicKeyInfo in base64.
 	Key string `json:"key,omitempty"`
 	// Voted lists who has voted or, in a secret vote, who was issued a ballot.
 	Voted PersonSet `json:"voted,omitzero"`
+	// Entered lists those of Voted whose current ballot a secretary entered for them.
+	Entered PersonSet `json:"entered,omitzero"`
 	// Choices holds each voter's ballot once the ballots are public: immediately in mode poll.NamesShownLive,
 	// and after the result is announced in mode poll.NamesShownAfterResult.
 	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"`

@@ -6,7 +6,8 @@ import (
 
 // Commands of voters.
 type (
-	// CastVote casts a non-secret ballot. A secretary may set Person to enter the ballot of someone who votes orally.
+	// CastVote casts a non-secret ballot. A secretary may set Person to enter the ballot of someone who votes orally,
+	// and may correct that entry until the vote closes. The voter's own ballot replaces an entry, and never the reverse.
 	CastVote struct {
 		Item   ItemID      `json:"item"`
 		Vote   VoteID      `json:"vote"`
@@ -107,25 +108,33 @@ func (d *decision) castVote(c CastVote) error {
 	// right.
 	knows := who == d.actor.Person || v.Plan.Poll.Mode == poll.NamesShownLive || v.State == Announced
 	old, voted := d.state.BallotOf(c.Item, c.Vote, who)
-	if voted && knows && old.Equal(ballot) {
+	_, err := d.requireMayCastVote(c.Item, c.Vote, who)
+	confirmsEntry := err == nil && who == d.actor.Person && v.Entered.Has(who)
+	if voted && knows && old.Equal(ballot) && !confirmsEntry {
 		return nil
 	}
-	if _, err := d.requireMayCastVote(c.Item, c.Vote, who); err != nil {
+	if err != nil {
 		return err
 	}
-	if v.Voted.Has(who) && !v.Plan.Poll.AllowChanges {
+	return d.recordBallot(c.Item, v, who, ballot)
+}
+
+func (d *decision) recordBallot(item ItemID, v Voting, who PersonID, ballot poll.Ballot) error {
+	isEntered := who != d.actor.Person
+	mayReplace := v.Entered.Has(who) || !isEntered && v.Plan.Poll.AllowChanges
+	if v.Voted.Has(who) && !mayReplace {
 		return newRefusal(IDAlreadyUsed, "ballot")
 	}
 	if v.Plan.Poll.Mode == poll.NamesShownLive {
-		d.emit(c.Item, VoteCast{c.Vote, who, ballot})
+		d.emit(item, VoteCast{v.ID, who, ballot})
 	} else {
-		if !v.Voted.Has(who) {
-			d.emit(c.Item, VoterParticipated{c.Vote, who})
+		if !v.Voted.Has(who) || v.Entered.Has(who) != isEntered {
+			d.emit(item, VoterParticipated{v.ID, who})
 		}
-		d.emitTo(SealedStream(c.Item), BallotSealed{c.Vote, who, ballot})
+		d.emitTo(SealedStream(item), BallotSealed{v.ID, who, ballot})
 	}
 	if v.Plan.AutoClose && !v.hasOtherPendingVoter(who) {
-		d.autoCloseVote(c.Item, c.Vote)
+		d.autoCloseVote(item, v.ID)
 	}
 	return nil
 }
@@ -168,12 +177,20 @@ func (c Content) applyVoteCasting(e Event) (Content, bool) {
 	case VoteSeatChanged:
 		return c.withVote(b.Vote, func(v *Voting) { v.Roll = v.Roll.WithHolder(b.Seat, b.Holder) })
 	case VoterParticipated:
-		return c.withVote(b.Vote, func(v *Voting) { v.Voted = v.Voted.With(b.Person) })
+		return c.withVote(b.Vote, func(v *Voting) { v.addVoter(b.Person, e.For) })
 	case VoteCast:
 		return c.withVote(b.Vote, func(v *Voting) {
-			v.Voted = v.Voted.With(b.Person)
+			v.addVoter(b.Person, e.For)
 			v.Choices = v.Choices.With(b.Person, b.Ballot)
 		})
 	}
 	return c, false
+}
+
+func (v *Voting) addVoter(who, onBehalfOf PersonID) {
+	if v.Voted = v.Voted.With(who); onBehalfOf == who {
+		v.Entered = v.Entered.With(who)
+	} else {
+		v.Entered = v.Entered.Without(who)
+	}
 }

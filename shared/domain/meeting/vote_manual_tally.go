@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/poll"
 )
 
@@ -54,7 +55,11 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 		if v.State != Prepared && v.State != QuestionDisplayed {
 			return newRefusal(BadState, string(v.State))
 		}
-		if err := d.checkVoteCanOpen(c.Item, v); err != nil {
+		check := *d
+		if v.State == QuestionDisplayed && d.state.Phase == Paused { // tellers count during a break
+			check.state.Phase = Open
+		}
+		if err := check.checkVoteCanOpen(c.Item, v); err != nil {
 			return err
 		}
 	}
@@ -70,7 +75,8 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	if sealed := d.state.Sealed[c.Item].Votes[c.Vote]; again && sealed.Counted && sealed.Result.Equal(result) {
 		return nil
 	}
-	d.emit(c.Item, VoteOpened{Vote: c.Vote, Roll: roll, About: d.resolveDocumentVersion(c.Item, v.Plan.About)})
+	d.emit(c.Item, VoteOpened{Vote: c.Vote, Roll: roll, About: d.resolveDocumentVersion(c.Item, v.Plan.About),
+		SincePosed: len(d.state.leftDuringPaperVote(v)) > 0})
 	d.emit(c.Item, VoteClosed{c.Vote, ClosedByManualTally})
 	v.Roll = roll
 	d.emitVoteResult(c.Item, v, VoteCounted{Vote: c.Vote, Result: result})
@@ -121,6 +127,7 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 // RollForManualTally returns the roll against which counts are checked if they are entered or corrected now. The first
 // entry fixes the base, and the announcement fixes who was present.
 func (s State) RollForManualTally(item ItemID, v Voting) poll.VoterRoll {
+	s.Attendance = s.Attendance.WithEntry(attendance.PresenceChange{As: attendance.Present}, s.leftDuringPaperVote(v)...)
 	switch v.State {
 	case Announced:
 		return v.Roll
@@ -128,4 +135,18 @@ func (s State) RollForManualTally(item ItemID, v Voting) poll.VoterRoll {
 		return s.withCurrentHolders(item, Voting{Plan: v.Plan, Roll: v.Roll})
 	}
 	return s.CurrentVoterRoll(item, v.Plan)
+}
+
+// leftDuringPaperVote returns who has left since a secret vote's question was displayed in this sitting. Their ballots may
+// be in the box, so they count as present.
+func (s State) leftDuringPaperVote(v Voting) (out []PersonID) {
+	if v.Plan.Poll.Mode != poll.Secret || len(s.Sittings) == 0 || !s.Sittings[len(s.Sittings)-1].includes(v.Posed) {
+		return nil
+	}
+	for who, entries := range s.Attendance {
+		if n := len(entries); n > 1 && entries[n-2].As == attendance.Present && entries[n-1].As == attendance.Left && entries[n-1].At.After(v.Posed) {
+			out = append(out, who)
+		}
+	}
+	return out
 }

@@ -49,6 +49,8 @@ type (
 		About    PageRef        `json:"about,omitzero"`
 		Deadline time.Time      `json:"deadline,omitzero"`
 		Key      string         `json:"key,omitempty"`
+		// SincePosed dates the opening back to the display of the question, because the roll has people who left after that.
+		SincePosed bool `json:"since_posed,omitempty"`
 	}
 	// VotersReminded records a reminder to those who have not voted.
 	VotersReminded struct {
@@ -217,10 +219,13 @@ func (d *decision) extendAfterOutage(c ExtendVote) {
 func (c Content) applyVoteOpening(e Event) (Content, bool) {
 	switch b := e.Body.(type) {
 	case VotePosed:
-		return c.withVote(b.Vote, func(v *Voting) { v.State = QuestionDisplayed })
+		return c.withVote(b.Vote, func(v *Voting) { v.State, v.Posed = QuestionDisplayed, e.At })
 	case VoteOpened:
 		return c.withVote(b.Vote, func(v *Voting) {
 			v.State, v.Roll, v.Opened, v.Deadline, v.Key = AcceptingBallots, b.Roll, e.At, b.Deadline, b.Key
+			if b.SincePosed {
+				v.Opened = v.Posed
+			}
 			v.Plan.About, v.AbsentAtOpening = b.About, b.Roll.Absent
 			doc, _ := c.Document(b.About.Document)
 			v.TextVersion = doc.LatestVersion().Number

@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"phonghop/shared/domain/poll"
 	"phonghop/shared/text"
 )
 
@@ -73,4 +74,12 @@ func (d *decision) emitVoteResult(item ItemID, v Voting, e VoteCounted) {
 	e.Record = d.state.BuildVoteRecord(item, v)
 	e.Record.Room = d.actor.RoomName
 	d.emitTo(SealedStream(item), e)
+}
+
+// ProtocolTitle returns the Vietnamese title of the vote's protocol.
+func (v Voting) ProtocolTitle() string {
+	if v.Plan.Poll.Mode == poll.Secret {
+		return "Biên bản kiểm phiếu"
+	}
+	return "Biên bản kết quả biểu quyết"
 }

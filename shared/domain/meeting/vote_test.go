@@ -324,6 +324,7 @@ func TestBallotCastingPermissions(t *testing.T) {
 	if e := events[0]; e.By != secretary || e.For != member {
 		t.Errorf("entered by %s for %s", e.By, e.For)
 	}
+	w.castVote(t, member, liveResultsVoteID, 1) // replaces the entry
 	if got := try(member, yes); got != meeting.IDAlreadyUsed {
 		t.Errorf("changed where the plan does not allow it: %q", got)
 	}

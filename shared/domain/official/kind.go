@@ -38,7 +38,7 @@ func AllKinds() []Kind {
 func AddableKinds() []Kind { return []Kind{Decision, Plan, Report, Submission, Letter, Notice} }
 
 var titles = map[Kind]string{Minutes: "Biên bản", Notice: "Thông báo kết luận", Resolution: "Nghị quyết",
-	AttendanceList: "Danh sách điểm danh", Invitation: "Giấy mời", VoteProtocol: "Biên bản kiểm phiếu",
+	AttendanceList: "Danh sách điểm danh", Invitation: "Giấy mời", VoteProtocol: "Biên bản biểu quyết",
 	OpinionRequest: "Công văn lấy ý kiến", OpinionSummary: "Báo cáo tổng hợp ý kiến", Answer: "Phiếu ghi ý kiến",
 	Decision: "Quyết định", Plan: "Kế hoạch", Report: "Báo cáo", Submission: "Tờ trình", Letter: "Công văn"}
 

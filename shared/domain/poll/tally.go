@@ -463,3 +463,6 @@ func (p Poll) WhyCannotPass(roll VoterRoll) Phrase {
 	}
 	return Phrase{}
 }
+
+// PassedBelowThreshold reports whether a proposal passed with fewer votes than it needed, because the Chairman broke a tie.
+func (r Result) PassedBelowThreshold() bool { return r.Verdict == Passed && r.For < r.Needed }

@@ -75,6 +75,7 @@ func (t Task) applyRequestEvent(e Event) Task {
 	case ExtensionRequested:
 		t.Extension = RequestToAssigner{ID: b.Step, By: e.By, At: e.At, Text: b.Text, Due: b.Due}
 	case DueSet:
+		t.DueChanged = t.DueChanged || t.Due != "" && t.Due != b.Due
 		t.Due, t.Extension = b.Due, RequestToAssigner{}
 	case ReassignRequested:
 		t.Reassignment = RequestToAssigner{ID: b.Step, By: e.By, At: e.At, Text: b.Text, To: b.To}

@@ -28,7 +28,7 @@ func ProposeFromConclusion(conclusion string, people []roster.Person, today stri
 	names := indexNamesByFirstWord(people)
 	var out []Proposal
 	for _, s := range splitSentences(conclusion) {
-		words := tokenize(s)
+		words := tokenize(withFullNames(s, people))
 		lead, after := names.findAssignee(words)
 		if lead == "" && !assignmentToAName.MatchString(s) {
 			continue
@@ -36,7 +36,7 @@ func ProposeFromConclusion(conclusion string, people []roster.Person, today stri
 		if long := []rune(s); len(long) > MaxText {
 			s = string(long[:MaxText])
 		}
-		p := Proposal{Description: s, Assignee: lead, Due: parseDueDate(s, today)}
+		p := Proposal{Description: listNumber.ReplaceAllString(s, ""), Assignee: lead, Due: parseDueDate(s, today)}
 		for _, who := range append(names.peopleNamedFrom(words, after), names.findHelpers(words)...) {
 			if who != lead && !slices.Contains(p.Helpers, who) && len(p.Helpers) < MaxHelpers {
 				p.Helpers = append(p.Helpers, who)
@@ -47,9 +47,32 @@ func ProposeFromConclusion(conclusion string, people []roster.Person, today stri
 	return out
 }
 
+// listNumber matches the "3." or "b)" before an entry of a list.
+var listNumber = regexp.MustCompile(`^(\d{1,2}(\.\d{1,2})*|[a-zđ])[.)] +`)
+
 // assignmentToAName matches a sentence that gives work to somebody, who may not be on the roster. The capital letter
 // excludes words such as "giao thông" (traffic).
 var assignmentToAName = regexp.MustCompile(`^(\S{1,3}[.)] )?([Gg]iao|[Pp]hân công) (cho )?(\p{Lu}|đồng chí |đ/c |ông |bà |các )`)
+
+// addressedName matches a form of address, the capitalised words after it, and the "ký" of "Thư ký" (secretary).
+var addressedName = regexp.MustCompile(`((?:^| )(?i:đ/c|đc|đồng chí|ông|bà) )(\p{Lu}\pL*(?: \p{Lu}\pL*| ký)*)`)
+
+// withFullNames turns "đ/c Mai" into "đ/c Trần Thị Mai" if exactly one person's name ends like that.
+func withFullNames(sentence string, people []roster.Person) string {
+	return addressedName.ReplaceAllStringFunc(sentence, func(match string) string {
+		parts := addressedName.FindStringSubmatch(match)
+		var names []string
+		for _, p := range people {
+			if strings.HasSuffix(" "+p.Name, " "+parts[2]) {
+				names = append(names, p.Name)
+			}
+		}
+		if len(names) != 1 || slices.Contains(titleWords, text.LowerWithAccents(parts[2])) {
+			return match
+		}
+		return parts[1] + names[0]
+	})
+}
 
 // tokenize splits a text into normalized words and expands abbreviations.
 func tokenize(s string) []string {
@@ -120,7 +143,7 @@ func (index namesByFirstWord) matchNameAt(words []string, i int) (who PersonID, 
 // These words may precede a name: verbs that assign work, job titles, and filler words.
 var (
 	assignmentVerbs = tokenize("giao yêu cầu đề nghị phân công")
-	titleWords      = tokenize("cho các đồng chí ông bà giám đốc chánh trưởng phó thủ trưởng lãnh đạo chủ tịch ban")
+	titleWords      = tokenize("cho các đồng chí đ/c đc ông bà giám đốc chánh trưởng phó thủ trưởng lãnh đạo chủ tịch ban")
 	fillerWords     = tokenize("phối hợp chặt chẽ với cùng và các")
 )
 
@@ -225,4 +248,19 @@ func (t Task) DescriptionNamesParties() bool {
 // DescriptionStatesDue reports whether the deadline in the description is the task's due date.
 func (t Task) DescriptionStatesDue() bool {
 	return t.Due != "" && parseDueDate(t.Description, t.Due) == t.Due
+}
+
+// IsStatedIn reports whether a conclusion contains the task's description, ignoring white space and its final punctuation.
+func (t Task) IsStatedIn(conclusion string) bool {
+	return strings.Contains(strings.Join(strings.Fields(conclusion), " "), strings.TrimRight(strings.Join(strings.Fields(t.Description), " "), ".;"))
+}
+
+// DueIn returns the deadline in the sentence of a conclusion that states the task, or "". today is as in ProposeFromConclusion.
+func (t Task) DueIn(conclusion, today string) string {
+	for _, sentence := range splitSentences(conclusion) {
+		if t.IsStatedIn(sentence) {
+			return parseDueDate(sentence, today)
+		}
+	}
+	return ""
 }

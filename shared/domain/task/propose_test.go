@@ -75,3 +75,14 @@ func FuzzPropose(f *testing.F) {
 		}
 	})
 }
+
+func TestProposalFindsAPersonByGivenName(t *testing.T) {
+	people := []roster.Person{{ID: "mai", Name: "Trần Thị Mai"}, {ID: "uyen", Name: "Mai Thị Uyên"}, {ID: "thu", Name: "Lê Anh Thư"},
+		{ID: "chanh", Name: "Võ Văn Chánh"}, {ID: "ha", Name: "Lê Thu Hà"}, {ID: "ha2", Name: "Vũ Mạnh Hà"}}
+	for name, want := range map[string]task.PersonID{"đ/c Mai": "mai", "bà Mai,": "mai", "đ/c Mai Thị Uyên": "uyen", "đồng chí Thu Hà": "ha",
+		"đ/c Hà": "", "đồng chí Thư ký": "", "đồng chí Chánh văn phòng": "", "ông Mai Văn Lạ": ""} {
+		if got := task.ProposeFromConclusion("Giao "+name+" chỉ đạo sửa đường", people, "2027-01-02"); len(got) != 1 || got[0].Assignee != want {
+			t.Errorf("%s: got %+v, want %q", name, got, want)
+		}
+	}
+}

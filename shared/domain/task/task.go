@@ -166,6 +166,8 @@ type Task struct {
 	Question     RequestToAssigner `json:"question,omitzero"`
 	Extension    RequestToAssigner `json:"extension,omitzero"`
 	Reassignment RequestToAssigner `json:"reassignment,omitzero"`
+	// DueChanged is true if a due date was replaced or removed after the assignment.
+	DueChanged bool `json:"due_changed,omitempty"`
 	// FormerAssignees lists the previous assignees, oldest first.
 	FormerAssignees []PersonID `json:"former_assignees,omitempty"`
 	// Result is the assignee's latest report that the task is done.

@@ -65,7 +65,7 @@ func (svc *MeetingService) PreviewCopy(sourceID string) (summary CopySummary, ok
 	for id, p := range s.People {
 		if _, known := v.Roster.People[id]; !known {
 			summary.SkippedCount++
-		} else if p.StandInFor == "" {
+		} else if p.StandInFor == "" && !p.HasRole(meeting.Projector) {
 			summary.PersonCount++
 		}
 	}

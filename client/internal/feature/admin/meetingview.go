@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 )
 
 func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceTime time.Time) MeetingEditorView {
@@ -118,7 +119,7 @@ func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProble
 	busy, failed, doubtful := checkUploads(v.Uploads)
 	noDocuments, tinyAudience := checkItemDocumentsAndAudiences(v.Items)
 	for _, k := range []PublishProblem{busy, failed, doubtful, noDocuments, tinyAudience, c.checkGuestsWithoutItems(v), checkMissingReporters(v), c.checkLateDocuments(v),
-		checkInvitedUnits(v.UnitRows), {MessageKey: "desk.lacking_members", Count: len(v.MemberUpdates)}} {
+		checkInvitedUnits(v.UnitRows), c.checkGuestHonorifics(), {MessageKey: "desk.lacking_members", Count: len(v.MemberUpdates)}} {
 		if k.Count > 0 {
 			out = append(out, k)
 		}
@@ -252,4 +253,15 @@ func (out *MeetingEditorView) countParticipant(p meeting.Participant) {
 	default:
 		out.DelegateCount++
 	}
+}
+
+// checkGuestHonorifics counts the guests whom documents would name without a form of address.
+func (c meetingContext) checkGuestHonorifics() PublishProblem {
+	out := PublishProblem{MessageKey: "desk.lacking_honorific"}
+	for _, p := range c.State.People {
+		if p.IsGuest() && p.Honorific == roster.NoHonorific {
+			out.Count++
+		}
+	}
+	return out
 }

@@ -56,7 +56,7 @@ var contentsWithoutBallots = memo.New("contents without ballots", func(all conte
 	for id, c := range all {
 		for i, v := range c.Votes {
 			if v.State == meeting.AcceptingBallots {
-				v.Voted, v.Choices = meeting.PersonSet{}, meeting.PersonMap[poll.Ballot]{}
+				v.Voted, v.Entered, v.Choices = meeting.PersonSet{}, meeting.PersonSet{}, meeting.PersonMap[poll.Ballot]{}
 				c.Votes = slices.Clone(c.Votes)
 				c.Votes[i] = v
 			}

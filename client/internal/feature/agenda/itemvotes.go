@@ -74,10 +74,7 @@ func (c MeetingContext) VoteRef(item meeting.ItemID, v meeting.Voting) VoteRef {
 
 // HasPendingBallot reports whether the user's non-secret ballot is waiting to be sent.
 func (c MeetingContext) HasPendingBallot(item meeting.ItemID, vote meeting.VoteID) bool {
-	return slices.ContainsFunc(c.View.Outbox, func(p replica.OutboxCommand) bool {
-		cast, ok := p.Command.(meeting.CastVote)
-		return ok && !p.Acknowledged && cast.Item == item && cast.Vote == vote && c.IsMe(cast.Person)
-	})
+	return HasUnsent(c, func(cast meeting.CastVote) bool { return cast.Item == item && cast.Vote == vote && c.IsMe(cast.Person) })
 }
 
 // Voted returns who has voted, without the ballots that have not yet left this device. It needs the whole context, not the input

@@ -17,7 +17,7 @@ type WaitingForChair struct {
 	NextSpeaker                    string
 	// Questions counts the unanswered questions, and PresenterRequests the requests to present.
 	Questions, PresenterRequests int
-	// EarlierQuestions counts those of the Questions that wait in other items.
+	// EarlierQuestions counts the questions that wait in other items. Questions includes them while an item is running.
 	EarlierQuestions int
 	// DraftConclusions counts the unapproved conclusions of all items. Guests counts the running item's guests who have
 	// not been called in.
@@ -41,6 +41,7 @@ func (c MeetingContext) WaitingForChair() WaitingForChair {
 	out := WaitingForChair{Meeting: c.ID}
 	out.DraftConclusions = len(c.ItemsWithDraftConclusion())
 	if s.Current == "" {
+		out.EarlierQuestions = len(s.OpenQuestions(c.Me))
 		return out
 	}
 	content := s.Contents[s.Current]

@@ -42,8 +42,9 @@ const (
 	StepEndLastItem    StepKind = "end"   // end the last item
 	StepCloseMeeting   StepKind = "close"
 
-	// The console performs these three steps with other services. PerformStep refuses them.
+	// The console performs these four steps with other services. PerformStep refuses them.
 	StepCallSpeaker      StepKind = "call"
+	StepChooseQuestion   StepKind = "question"
 	StepEndSpeech        StepKind = "end_speech"
 	StepReviewConclusion StepKind = "conclusion"
 

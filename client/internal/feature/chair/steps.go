@@ -3,6 +3,7 @@ package chair
 import (
 	"slices"
 
+	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -27,6 +28,8 @@ func (s Step) Is(other Step) bool {
 type itemProgress struct {
 	item                 meeting.ItemID
 	speaker, nextSpeaker meeting.PersonID
+	isAnswering          bool // the speaker was called to answer a question
+	hasQuestions         bool // a question of this item was not called yet
 	hadSpeeches          bool
 	isDecided            bool // a result was announced, or the conclusion was approved
 	isConcluded          bool // the conclusion was approved
@@ -35,19 +38,14 @@ type itemProgress struct {
 	leave                Step // ends the item
 }
 
-// steps returns the next step, the one after it, and the stage. The order is speakers, votes, conclusion, next item. A
+// steps returns the next step, the one after it, and the stage. The order is speakers, questions, votes, conclusion, next item. A
 // vote whose question has been put comes before everything else. After the approved conclusion, those who still wait to speak
 // no longer hold up the next item.
 func (p itemProgress) steps() (next, alternative Step, stage Stage) {
 	if p.vote.Kind != "" && p.vote.Kind != StepShowVoteQuestion {
 		return p.vote, Step{}, StageVote
 	}
-	var all []Step
-	if p.nextSpeaker != "" && p.nextSpeaker != p.speaker { // somebody who raises a point of order may also be next
-		all = append(all, Step{Kind: StepCallSpeaker, LabelTranslationKey: "floor.invite_short", Item: p.item, Person: p.nextSpeaker})
-	} else if p.speaker != "" {
-		all = append(all, Step{Kind: StepEndSpeech, LabelTranslationKey: "chair.end_speech", Item: p.item, Person: p.speaker})
-	}
+	all := p.debateSteps()
 	if p.vote.Kind != "" {
 		all = append(all, p.vote)
 	}
@@ -61,6 +59,20 @@ func (p itemProgress) steps() (next, alternative Step, stage Stage) {
 	}
 	all = append(all, Step{})
 	return all[0], all[1], p.stageBefore(all[0].Kind)
+}
+
+func (p itemProgress) debateSteps() []Step {
+	switch {
+	case p.isAnswering:
+		return []Step{{Kind: StepEndSpeech, LabelTranslationKey: "question.settle", Item: p.item, Person: p.speaker}}
+	case p.nextSpeaker != "" && p.nextSpeaker != p.speaker: // somebody who raises a point of order may also be next
+		return []Step{{Kind: StepCallSpeaker, LabelTranslationKey: "floor.invite_short", Item: p.item, Person: p.nextSpeaker}}
+	case p.speaker != "":
+		return []Step{{Kind: StepEndSpeech, LabelTranslationKey: "chair.end_speech", Item: p.item, Person: p.speaker}}
+	case p.hasQuestions:
+		return []Step{{Kind: StepChooseQuestion, LabelTranslationKey: "question.choose", Item: p.item}}
+	}
+	return nil
 }
 
 func (p itemProgress) stageBefore(next StepKind) Stage {
@@ -85,6 +97,8 @@ func (c meetingContext) itemProgress() itemProgress {
 	if queue := content.Floor.Requests; len(queue) > 0 {
 		p.nextSpeaker = queue[0].Person
 	}
+	p.hasQuestions = slices.ContainsFunc(content.Floor.Questions, func(q floor.Question) bool { return q.State == floor.Asked })
+	p.isAnswering = slices.ContainsFunc(content.Floor.Questions, content.Floor.IsBeingAnswered)
 	_, revision := content.Conclusion()
 	p.isConcluded = revision > 0 && !p.hasDraft
 	p.isDecided = p.isConcluded

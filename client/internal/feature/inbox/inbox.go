@@ -125,6 +125,8 @@ func (s Sources) officialRows() (out []Row) {
 			out = append(out, Row{Kind: kind, Source: e.MeetingTitle, Due: e.CommentsUntil, Official: e})
 		}
 	}
+	last := map[Kind]int{SignOfficial: 1} // the signer may have to wait for the paper
+	slices.SortStableFunc(out, func(a, b Row) int { return last[a.Kind] - last[b.Kind] })
 	return out
 }
 

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/secretariat"
 )
@@ -47,6 +48,8 @@ type View struct {
 	// Speaker is the name of the current speaker. While the user types a note, Speaker stays the name of the person who
 	// was speaking at the first keystroke.
 	Speaker string
+	// SpeakerIsAbsent means that the speaker is a member whom the roll call does not have as attending.
+	SpeakerIsAbsent bool
 	// Questions are those that are being answered in Target.
 	Questions []agenda.Question
 	// VotedCount and VoterCount are the turnout of the vote that is open on Target. VoterCount is 0 if there is none.
@@ -111,7 +114,10 @@ func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDra
 		on, at, out.TypingSince = draft.item, draft.startedAt, draft.startedAt
 	}
 	out.Target = c.noteTarget(on, c.State.ItemNumbers())
-	out.Speaker = c.PersonName(c.State.Contents[on].Floor.SpeakerAt(at))
+	speaker := c.State.Contents[on].Floor.SpeakerAt(at)
+	presence := c.State.Attendance.LatestEntry(speaker).As
+	out.Speaker = c.PersonName(speaker)
+	out.SpeakerIsAbsent = c.State.People[speaker].Member && presence != attendance.Present && presence != attendance.AttendsByPhone
 	out.Questions = c.QuestionsBeingAnswered(on)
 	if v, ok := c.State.Contents[on].ActiveVote(); ok && v.State == meeting.AcceptingBallots {
 		out.VotedCount, out.VoterCount = c.Voted(on, v).Len(), len(v.Roll.Voters)

@@ -90,6 +90,10 @@ type View struct {
 	// LacksQuorumAtOpening is true while the minutes can change, if by the roll call a sitting reached its quorum only after it opened.
 	LacksQuorumAtOpening bool
 	Settings             official.Settings
+	// IsRescheduled is true for an approved invitation if the meeting's time or place has changed since.
+	IsRescheduled bool
+	// IssuerName is the name of the unit whose seal the document needs.
+	IssuerName string
 	// Issuing holds the issuer, signer and recipients of the approved file, or else of the next submission.
 	Issuing org.Issuing
 	// AdoptedVersion is the number of the draft's version that a resolution consists of, or 0.
@@ -121,7 +125,8 @@ type View struct {
 	Marks      []ink.Stroke
 	MarkedHash string
 
-	usesPaper bool // another document of the meeting was signed on paper
+	absentSpeakers, tiedQuestions []string // names and numbers, for Warnings
+	usesPaper                     bool     // tellers sign it, or another document of the meeting was signed on paper
 }
 
 // BuildRows returns the documents that the user prepares, approves, is asked to comment on, or may read, in the order
@@ -230,9 +235,16 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	if (out.Viewer.IsSecretary || out.Viewer.IsChair) && !v.IsFrozen() && out.IsGenerated {
 		out.OpenConclusions, out.LacksQuorumAtOpening = openConclusions(c, ref), reachedQuorumLate(c.State, ref)
 	}
-	out.SignerRole, out.usesPaper = out.signerRole(v), slices.ContainsFunc(c.State.Official, hasScan)
+	out.fillWarnings(c, v)
+	out.SignerRole, out.usesPaper = out.signerRole(v), slices.ContainsFunc(c.State.Official, hasScan) || needsTellersSignatures(c.State, ref)
 	out.MainActions, out.OtherActions = out.actions(c.State.AcceptsOfficialSubmission(ref))
 	return out
+}
+
+func needsTellersSignatures(s meeting.State, ref meeting.OfficialRef) bool {
+	item, id, _ := ref.Vote()
+	v, _ := s.Contents[item].FindVote(id)
+	return ref.Type == official.VoteProtocol && v.Cause == meeting.ClosedByManualTally && len(v.Tellers) > 0
 }
 
 func hasScan(d official.Document) bool { return d.Latest().Scan.Hash != "" }

@@ -40,3 +40,10 @@ func MatchCertificate(found []Certificate, role official.SignerRole, signer rost
 	}
 	return matches[0]
 }
+
+// IsOtherUnitsSeal reports whether a certificate is confirmed as the seal of a unit that does not issue the document.
+func (svc *Service) IsOtherUnitsSeal(c Certificate, d Document) bool {
+	view := svc.device.SessionView()
+	unit, issuer := view.Roster.Certificates[c.Fingerprint].Unit, view.Meetings[d.MeetingID].OfficialDocument(d.Ref).Latest().Issuing.Issuer
+	return d.Role == official.Seal && unit != "" && issuer != "" && unit != issuer
+}

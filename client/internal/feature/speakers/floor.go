@@ -20,8 +20,10 @@ type SpeakerQueueView struct {
 	Speaker Speaker
 	// IsSpeaking is true if the user is the current speaker.
 	IsSpeaking bool
-	// SpeakingNote is the user's private note on the item. It is set only while they speak.
+	// SpeakingNote is the user's private note on the item. It is set only while they speak, as are the Questions that
+	// they were called to answer.
 	SpeakingNote string
+	Questions    []agenda.Question
 	// QueuePosition is the 1-based place of the user's request, or 0. RequestKind and Topic describe that request. If the
 	// user has both an ordinary request and a point of order, these fields describe the ordinary one.
 	QueuePosition   int
@@ -97,7 +99,7 @@ func floorView(c agenda.MeetingContext) SpeakerQueueView {
 		p, _ := s.Person(who)
 		out.Speaker = Speaker{agenda.PersonRowOf(p), c.SpeechClock(f.Speech)}
 		if out.IsSpeaking = who == c.Me; out.IsSpeaking {
-			out.SpeakingNote = c.View.Notes[c.ID].SpeakingNote(out.Item)
+			out.SpeakingNote, out.Questions = c.View.Notes[c.ID].SpeakingNote(out.Item), c.QuestionsBeingAnswered(out.Item)
 		}
 	}
 	order := f.PositionOfKind(c.Me, floor.PointOfOrder)

@@ -35,7 +35,9 @@ type QuestionsView struct {
 	// on or off.
 	Enabled, CanTurnQuestionsOnOrOff bool
 	CanAsk                           bool
-	// Rows lists the unanswered questions, oldest first. The chair sees all of them; other users see only their own.
+	// AsksForOthers is true for a secretary, who must say whose question it is.
+	AsksForOthers bool
+	// Rows lists the unanswered questions, oldest first. The chair and secretaries see all; other users see only their own.
 	Rows []QuestionRow
 }
 
@@ -53,8 +55,9 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 	isChair := s.MayChair(c.Me)
 	out := QuestionsView{Item: s.Current, Enabled: s.AcceptsQuestions(), CanTurnQuestionsOnOrOff: isChair || s.People[c.Me].HasRole(meeting.Secretary)}
 	out.CanAsk = out.Enabled && !s.People[c.Me].HasRole(meeting.Projector)
+	out.AsksForOthers = s.People[c.Me].HasRole(meeting.Secretary)
 	for _, q := range s.OpenQuestions(c.Me) {
-		if !isChair && q.Asker != c.Me {
+		if !isChair && !out.AsksForOthers && q.Asker != c.Me {
 			continue
 		}
 		var earlier string
@@ -73,13 +76,13 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 }
 
 // QuestionAddressees lists the people who can be asked a question about the agenda item in progress. The person who
-// presents the item comes first.
+// presents the item comes first. The list includes the user only if they may ask for others.
 func (svc *Service) QuestionAddressees(meetingID string) []device.PersonRow {
 	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	s := c.State
 	var out []device.PersonRow
 	for _, p := range c.Participants() {
-		if !p.HasRole(meeting.Projector) && p.Person != c.Me && s.MaySeeItem(p.Person, s.Current) {
+		if !p.HasRole(meeting.Projector) && (p.Person != c.Me || p.HasRole(meeting.Secretary)) && s.MaySeeItem(p.Person, s.Current) {
 			out = append(out, agenda.PersonRowOf(p))
 		}
 	}
@@ -87,10 +90,11 @@ func (svc *Service) QuestionAddressees(meetingID string) []device.PersonRow {
 	return out
 }
 
-// AskQuestion addresses a question about the running item to a person.
-func (svc *Service) AskQuestion(meetingID string, addressee meeting.PersonID, text string) error {
+// AskQuestion addresses a question about the running item to a person. An empty asker means the user.
+func (svc *Service) AskQuestion(meetingID string, asker, addressee meeting.PersonID, text string) error {
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
-		return meeting.AskQuestion{Item: i, Question: floor.QuestionID(uuid.NewString()), To: addressee, Text: text}
+		return meeting.AskQuestion{Item: i, Question: floor.QuestionID(uuid.NewString()), Person: asker, To: addressee, Text: text,
+			Sitting: len(svc.device.SessionView().Meetings[meetingID].Sittings)}
 	})
 }
 

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/replica"
 )
 
 // Service provides the floor and question views and commands.
@@ -21,7 +23,7 @@ type Service struct {
 // New creates the service and registers its hooks with d.
 func New(d device.Host) *Service {
 	svc := &Service{device: d}
-	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart})
+	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, OnCommandRefused: svc.onCommandRefused})
 	return svc
 }
 
@@ -29,4 +31,15 @@ func (svc *Service) onLoginStart(*device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.speechLimitByMeeting = nil
+}
+
+// codeQuestionTooLate is the error code for a question that reached the server when it no longer accepted any.
+const codeQuestionTooLate = "question_too_late"
+
+func (svc *Service) onCommandRefused(r replica.RefusedCommand) (handled bool) {
+	if _, ok := r.Command.(meeting.AskQuestion); !ok || r.Code != string(meeting.BadState) {
+		return false
+	}
+	svc.device.PostNotice(device.UserNotice{ErrorCode: codeQuestionTooLate})
+	return true
 }

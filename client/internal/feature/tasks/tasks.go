@@ -260,16 +260,9 @@ func (svc *Service) matchConclusionTasks(meetingID string, item meeting.ItemID) 
 	if assigner == v.Me.ID {
 		assigner = ""
 	}
-	all := v.Tasks.All()
-	others, _ := svc.MeetingTasks(meetingID)
-	for _, r := range others {
-		all = append(all, r.Task)
-	}
 	assigned := map[task.ID]string{}
-	for _, x := range all {
-		if x.Source.Meeting == meetingID && x.Source.Item == item {
-			assigned[x.ID] = strings.TrimSuffix(x.Description, ".")
-		}
+	for _, x := range svc.tasksOfItem(meetingID, item) {
+		assigned[x.ID] = strings.TrimSuffix(x.Description, ".")
 	}
 	texts := slices.Collect(maps.Values(assigned))
 	for _, p := range proposed {

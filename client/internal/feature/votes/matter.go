@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -81,4 +82,15 @@ func (f VoteForm) EffectiveKind() meeting.VoteKind {
 // IsAboutDraft reports whether Document is the draft that the vote amends or adopts.
 func (f VoteForm) IsAboutDraft() bool {
 	return f.EffectiveKind() == meeting.Amendment || f.EffectiveKind() == meeting.Adoption && !f.Template.NeedsOptions()
+}
+
+// PossibleTellers lists, by precedence, the people who can be appointed to count a vote's ballots.
+func (svc *Service) PossibleTellers(ref agenda.VoteRef) []EligibleVoter {
+	c := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	v, _ := c.findVote(ref)
+	mustBePresent := c.State.Current == ref.Item && v.Opened.IsZero() && !v.Plan.InAdvance
+	return slices.DeleteFunc(slices.Clone(c.eligibleVoters(ref.Item).People), func(p EligibleVoter) bool {
+		return mustBePresent && !c.State.IsPresent(p.ID) ||
+			!c.WouldAcceptCommand(meeting.AppointTellers{Item: ref.Item, Vote: ref.Vote, People: []meeting.PersonID{p.ID}})
+	})
 }

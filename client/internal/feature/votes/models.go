@@ -147,6 +147,12 @@ type VoteResult struct {
 	CanRepeatAsNonSecret bool
 }
 
+// EnteredBallot is a ballot that a secretary has entered for a voter.
+type EnteredBallot struct {
+	VoterRow
+	Choice poll.Phrase // empty if the ballots are hidden until the announcement
+}
+
 // VoterRow is a person who may vote, or who could vote if the vote opened now.
 type VoterRow struct {
 	ID       meeting.PersonID
@@ -213,6 +219,8 @@ type VoteRow struct {
 	CanEnterTally, CanCorrectTally bool
 	// CanRecordAttendance means that the user may mark the Electors in the roll call.
 	CanRecordAttendance bool
+	// EnteredBallots are those that the user may correct.
+	EnteredBallots []EnteredBallot
 	// CanVoteOnBehalf means that the user may enter a ballot for a person in NotYetVoted.
 	CanVoteOnBehalf                                                                                                 bool
 	CanEdit, CanRemove, CanShowQuestion, CanOpen, CanRemind, CanExtend, CanClose, CanCancel, CanRepeat, CanAnnounce bool

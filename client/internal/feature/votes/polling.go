@@ -35,7 +35,7 @@ type fetchedVoteStatus struct {
 }
 
 // wakeSenderAndFetchResults wakes the goroutine that sends ballots, if needed. It also fetches the results of the
-// counted votes that the user manages.
+// counted votes that the user may preview.
 func (svc *Service) wakeSenderAndFetchResults(_ *device.Login, v session.View) {
 	svc.mu.Lock()
 	login := svc.currentState()
@@ -61,7 +61,7 @@ func (svc *Service) wakeSenderAndFetchResults(_ *device.Login, v session.View) {
 		mc := newMeetingContext(v, id, svc.device.Now())
 		for item, content := range mc.State.Contents {
 			for _, vote := range content.Votes {
-				if vote.State != meeting.Tallied || !mc.userManagesVote(vote) || v.ConnState != session.ConnLive {
+				if vote.State != meeting.Tallied || !mc.State.MayPreviewResult(mc.Me, vote) || v.ConnState != session.ConnLive {
 					continue
 				}
 				if status := svc.fetchedStatus(mc.VoteRef(item, vote)); status.view.Result == nil {
@@ -98,11 +98,10 @@ func (svc *Service) RefreshVoteStatus(ref agenda.VoteRef) {
 	svc.device.Go(func() { svc.fetchVoteStatus(login, ref) })
 }
 
-// userManagesVote reports whether the user manages the vote and may therefore see its result before it is announced.
-func (svc *Service) userManagesVote(ref agenda.VoteRef) bool {
+func (svc *Service) mayPreviewResult(ref agenda.VoteRef) bool {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
 	v, ok := mc.findVote(ref)
-	return ok && mc.userManagesVote(v)
+	return ok && mc.State.MayPreviewResult(mc.Me, v)
 }
 
 func voteState(v session.View, ref agenda.VoteRef) meeting.VoteState {
@@ -117,7 +116,7 @@ func (svc *Service) fetchVoteStatus(login *userVotingState, ref agenda.VoteRef) 
 		view, err := device.Fetch(login.Login, protocol.GetVote.At(ref.Args()...))
 		svc.mu.Lock()
 		state := voteState(svc.device.SessionView(), ref)
-		again := err == nil && state == meeting.Tallied && view.Result == nil && svc.currentState() == login && svc.userManagesVote(ref)
+		again := err == nil && state == meeting.Tallied && view.Result == nil && svc.currentState() == login && svc.mayPreviewResult(ref)
 		status := login.fetchedStatusByVote[ref]
 		status.fetching = again
 		if err == nil {
@@ -221,7 +220,9 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 	here, isKnown := status.view, status.loaded && out.UserManagesVote // others are not told who is connected
 	absent := roll.Absent
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
-		out.CannotPassReason = p.WhyCannotPass(roll)
+		if agenda.IsSittingInProgress(c.State.Phase) {
+			out.CannotPassReason = p.WhyCannotPass(roll)
+		}
 		if !p.Rule.StandIns {
 			out.StandIns = c.standIns(item)
 		}
@@ -242,7 +243,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 	case v.WasAnnounced():
 		r := c.buildVoteResult(v, v.Result, v.Digest)
 		out.Result, out.ResultIsPublic = &r, true
-	case v.State == meeting.Tallied && c.userManagesVote(v) && status.view.Result != nil:
+	case v.State == meeting.Tallied && c.State.MayPreviewResult(c.Me, v) && status.view.Result != nil:
 		if v.Plan.InAdvance {
 			v.Choices = meeting.NewPersonMap(status.view.Choices)
 		}
@@ -286,7 +287,9 @@ func (c meetingContext) fillAllowedActions(item meeting.ItemID, v meeting.Voting
 	out.CanRepeat = c.WouldCommandChangeState(meeting.RepeatVote{Item: item, Vote: id, NewID: id + "-again"})
 	out.CanEnterTally, out.CanCorrectTally = c.canEnterTally(item, v), c.canCorrectTally(item, v)
 	out.CanRecordAttendance = !v.Plan.InAdvance && c.State.Phase == meeting.Open && c.State.People[c.Me].HasRole(meeting.Secretary)
-	out.CanVoteOnBehalf = c.canVoteForOthers(v)
+	if out.CanVoteOnBehalf = c.canVoteForOthers(v); out.CanVoteOnBehalf {
+		out.EnteredBallots = enteredBallots(v, *out)
+	}
 	out.CanAnnounce = c.WouldCommandChangeState(meeting.AnnounceVote{Item: item, Vote: id})
 }
 

@@ -18,7 +18,7 @@ func (c meetingContext) canVoteForOthers(v meeting.Voting) bool {
 }
 
 // CastBallotFor enters a non-secret ballot that a person gave orally or on paper. The event log names both the voter
-// and the user who entered the ballot. It does not replace a ballot that the person already cast.
+// and the user who entered the ballot. It replaces an earlier entry, but not the person's own ballot.
 func (svc *Service) CastBallotFor(ref agenda.VoteRef, who meeting.PersonID, b poll.Ballot) error {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
 	v, ok := mc.findVote(ref)
@@ -28,8 +28,21 @@ func (svc *Service) CastBallotFor(ref agenda.VoteRef, who meeting.PersonID, b po
 	case !mc.canVoteForOthers(v):
 		return device.NewError(meeting.NotAllowed)
 	}
-	if v.Voted.Has(who) {
+	if v.Voted.Has(who) && !v.Entered.Has(who) {
 		return device.NewError(codeAlreadyVoted)
 	}
 	return svc.device.Submit(ref.Meeting, meeting.CastVote{Item: ref.Item, Vote: ref.Vote, Person: who, Ballot: b})
+}
+
+// enteredBallots returns the electors whose ballot a secretary has entered.
+func enteredBallots(v meeting.Voting, row VoteRow) (out []EnteredBallot) {
+	for _, voter := range row.Electors {
+		if voter.Voted && v.Entered.Has(voter.ID) {
+			out = append(out, EnteredBallot{VoterRow: voter})
+			if b, _ := v.Choices.Get(voter.ID); len(b.Marks) == 1 {
+				out[len(out)-1].Choice = row.Choices[b.Marks[0]].Label
+			}
+		}
+	}
+	return out
 }

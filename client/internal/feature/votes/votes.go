@@ -114,7 +114,7 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 	}
 	out.AllowsChanges = p.AllowChanges && p.Mode != poll.Secret
 	out.MayVote = allowed && out.BallotState == BallotNone
-	out.MayChangeBallot = allowed && out.AllowsChanges && out.BallotState != BallotNone
+	out.MayChangeBallot = allowed && (out.AllowsChanges || v.Entered.Has(c.Me)) && out.BallotState != BallotNone
 	if v.State == meeting.Announced {
 		r := c.buildVoteResult(v, v.Result, v.Digest)
 		out.Result = &r

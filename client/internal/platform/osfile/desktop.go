@@ -3,6 +3,7 @@
 package osfile
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"sync"
@@ -24,6 +25,8 @@ func (d Dialog) Show() ([]string, error) {
 // printFileLifetime is how long another program has to read a file that it was asked to print or show.
 const printFileLifetime = 10 * time.Minute
 
+const printFolderPattern = "phonghop-print-*"
+
 // printFolders holds the paths of the temporary folders that Print has created, as keys.
 var printFolders sync.Map
 
@@ -31,7 +34,7 @@ var printFolders sync.Map
 // false. It blocks for up to a few seconds. The PDF may be confidential: its temporary copy is readable only by the
 // user, and is deleted after ten minutes or by RemovePrintFiles.
 func Print(name string, pdf []byte) (printed bool, err error) {
-	folder, err := os.MkdirTemp("", "phonghop-print-")
+	folder, err := os.MkdirTemp("", printFolderPattern)
 	if err != nil {
 		return false, err
 	}
@@ -62,4 +65,15 @@ func RemovePrintFiles() {
 		}
 		return true
 	})
+}
+
+// ExpirePrintFiles schedules the deletion of the temporary files that a killed process has left. Call it at startup.
+func ExpirePrintFiles() {
+	folders, _ := fs.Glob(os.DirFS(os.TempDir()), printFolderPattern) // the pattern is valid
+	for _, name := range folders {
+		folder := filepath.Join(os.TempDir(), name)
+		if info, err := os.Lstat(folder); err == nil {
+			time.AfterFunc(printFileLifetime-time.Since(info.ModTime()), func() { removePrintFolder(folder) })
+		}
+	}
 }

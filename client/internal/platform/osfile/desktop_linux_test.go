@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 )
 
 // installPrograms replaces PATH with a folder of shell scripts, and returns the folder.
@@ -76,4 +78,21 @@ func TestPrintOpensViewerIfThereIsNoPrinter(t *testing.T) {
 	if _, err := Print("PIN.pdf", nil); err == nil {
 		t.Error("no error without a printer and a viewer")
 	}
+}
+
+func TestPrintFilesOfAKilledProcessExpire(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		folder, err := os.MkdirTemp("", printFolderPattern)
+		if err := errors.Join(err, os.Chtimes(folder, time.Now(), time.Now())); err != nil {
+			t.Fatal(err)
+		}
+		ExpirePrintFiles()
+		for _, wantKept := range []bool{true, false} {
+			time.Sleep(printFileLifetime * 2 / 3)
+			if _, err := os.Stat(folder); (err == nil) != wantKept {
+				t.Errorf("want kept: %t, got %v", wantKept, err)
+			}
+		}
+	})
 }

@@ -16,3 +16,6 @@ func Print(string, []byte) (printed bool, err error) { return false, ErrUnavaila
 
 // RemovePrintFiles does nothing.
 func RemovePrintFiles() {}
+
+// ExpirePrintFiles does nothing.
+func ExpirePrintFiles() {}

@@ -17,7 +17,8 @@ const (
 )
 
 // closeMeetingConfirmation asks before the meeting is closed, and lists the unfinished items and unapproved conclusions.
-func closeMeetingConfirmation(items []agenda.ItemRow) widget.Confirmation {
+// earlierQuestions counts the questions that wait in items other than the running one.
+func closeMeetingConfirmation(items []agenda.ItemRow, earlierQuestions int) widget.Confirmation {
 	var waiting, suspended, unapproved []agenda.ItemRow
 	for _, i := range items {
 		switch {
@@ -34,6 +35,9 @@ func closeMeetingConfirmation(items []agenda.ItemRow) widget.Confirmation {
 	}
 	help := i18n.Join("\n\n", briefItemList(i18n.T("chair.close_not_opened"), waiting), briefItemList(i18n.T("chair.close_suspended"), suspended),
 		briefItemList(i18n.T("chair.close_unapproved"), unapproved), i18n.T("chair.close_help"))
+	if earlierQuestions > 0 {
+		help = i18n.Join("\n\n", i18n.T("chair.close_questions", earlierQuestions), help)
+	}
 	return widget.Confirmation{Title: i18n.T("chair.close_ask"), HelpText: help, YesLabel: i18n.T("chair.close_meeting"),
 		NoLabel: i18n.T("common.cancel"), Destructive: true}
 }

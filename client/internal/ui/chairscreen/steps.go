@@ -6,7 +6,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -46,6 +45,8 @@ func (s *Screen) runStep(st chair.Step) {
 		s.shell.ShowCommandResult(s.services.Speakers.GiveFloor(s.meetingID, st.Person, false))
 	case st.Kind == chair.StepEndSpeech:
 		s.shell.ShowCommandResult(s.services.Speakers.EndSpeech(s.meetingID, st.Person))
+	case st.Kind == chair.StepChooseQuestion:
+		s.openQuestions()
 	case st.Kind == chair.StepReviewConclusion:
 		s.links.OpenConclusion(s.meetingID, st.Item)
 	case st.Kind == chair.StepOpenSitting && !s.view.OpeningQuorum.IsMet():
@@ -61,7 +62,7 @@ func (s *Screen) runStep(st chair.Step) {
 	case st.Kind == chair.StepNextItem || st.Kind == chair.StepEndLastItem:
 		s.confirmLeavingItem(nextStepButtonLabel(st), do)
 	case st.NeedsConfirmation:
-		s.shell.Confirm(stepConfirmation(st, s.view.Items), do)
+		s.shell.Confirm(s.stepConfirmation(st), do)
 	default:
 		do()
 	}
@@ -122,11 +123,11 @@ func noQuorumConfirmation(q rollcall.Quorum) widget.Confirmation {
 		YesLabel: i18n.T("attendance.open_anyway"), NoLabel: i18n.T("attendance.wait")}
 }
 
-func stepConfirmation(step chair.Step, items []agenda.ItemRow) widget.Confirmation {
+func (s *Screen) stepConfirmation(step chair.Step) widget.Confirmation {
 	q := widget.Confirmation{Title: nextStepButtonLabel(step) + "?", YesLabel: nextStepButtonLabel(step), NoLabel: i18n.T("common.cancel")}
 	switch step.Kind {
 	case chair.StepCloseMeeting:
-		return closeMeetingConfirmation(items)
+		return closeMeetingConfirmation(s.view.Items, s.view.Waiting.EarlierQuestions)
 	case chair.StepPublishMeeting:
 		q.Title = i18n.T("desk.publish_ask")
 	}

@@ -35,7 +35,7 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	add(len(s.announcements) > 0, true, icons.Bell, i18n.T("waiting.notices", len(s.announcements)), s.openAnnouncement)
 	add(vote.AnnouncedText != "", false, icons.Check, i18n.T("chair.last_result", vote.AnnouncedText), func() { s.votes.OpenVotePage(s.voteStatus().Announced) })
 	add(vote.Text != "", vote.IsBlocked, icons.Vote, vote.Text, func() { s.votes.OpenVotePage(s.voteStatus().Vote) })
-	if vote.Text != "" && (vote.IsBlocked || v.NextStep.Kind == chair.StepOpenVote || v.NextStep.Kind == chair.StepAnnounceResult) {
+	if vote.Text != "" && (vote.IsBlocked || v.NextStep.Kind == chair.StepOpenVote || vote.HasResult && w.RequestsToSpeak == 0 || v.NextStep.Kind == chair.StepAnnounceResult) {
 		const maxRunes = 200 // about seven lines
 		row := &rows[len(rows)-1]
 		row.Title, row.ShowChevron = display.Truncate(row.Title, maxRunes), false // the chair reads it aloud, so it is not clamped

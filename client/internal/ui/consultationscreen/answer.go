@@ -136,7 +136,7 @@ func (f *answerForm) withProblem(body fyne.CanvasObject) fyne.CanvasObject {
 	return widget.NewTopMiddleBottomLayout(nil, body, pane.BannerStack([]fyne.CanvasObject{banner}))
 }
 
-// ballots returns the answer, or what is missing from it.
+// ballots returns the answer, or what is missing from it. It scrolls to a missing text.
 func (f *answerForm) ballots() (ballots []poll.Ballot, problem string) {
 	total := 0
 	for n, mark := range f.marks {
@@ -146,6 +146,7 @@ func (f *answerForm) ballots() (ballots []poll.Ballot, problem string) {
 		case mark < 0:
 			return nil, i18n.T("consultation.choose", n+1)
 		case choices[mark].Side == poll.Neutral && remark == "" && f.file.Hash == "":
+			f.page.scroll.KeepVisible(f.remarks[n])
 			return nil, i18n.T("consultation.write_opinion", n+1)
 		case length > poll.MaxRemarkLen || total > meeting.MaxAnswerText:
 			return nil, i18n.T("consultation.too_long")

@@ -216,7 +216,7 @@ func (v *page) buildQuestions() []fyne.CanvasObject {
 			}
 			objects = append(objects, widget.NewBanner(kind, meeting.ConsultationVerdict(r).Render(i18n.T), "", nil),
 				secondaryText(i18n.T("consultation.counts", r.For-len(r.SilentConsent), r.Against, r.Neutral, r.Voters-r.Cast)))
-			if r.Verdict == poll.Passed && r.For < r.Needed {
+			if r.PassedBelowThreshold() {
 				objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.passed_by_tie"), "", nil))
 			}
 		} else if own := v.view.Answer.Ballots; n < len(own) {

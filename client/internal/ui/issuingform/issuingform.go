@@ -4,6 +4,7 @@ package issuingform
 
 import (
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -14,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 )
@@ -64,7 +66,7 @@ func (c choice[T]) value() (v T) {
 
 // New adds the fields for a value to f, and sets its NonTextControlValues and ValidateAcrossFields. The caller opens
 // the form with Objects, and reads Value in its Save.
-func New(f *form.Form, room roster.State, value org.Issuing) *Editor {
+func New(f *form.Form, room roster.State, kind official.Kind, value org.Issuing) *Editor {
 	e := &Editor{form: f, room: room, recipientList: pane.NewComponent()}
 	issuers := slices.DeleteFunc(room.Org.Descendants(""), func(id org.UnitID) bool { return !room.Org.Units[id].IsIssuer() && id != value.Issuer })
 	e.issuer = newChoice("issuer.issuer", issuers, value.Issuer, func(id org.UnitID) dropdown.Option { return e.option(org.Recipient{Unit: id}) })
@@ -77,6 +79,12 @@ func New(f *form.Form, room roster.State, value org.Issuing) *Editor {
 	})
 	e.addCapacityFields(value.Capacity)
 	e.signer.field.OnSelected = func(int) { e.lines[len(e.lines)-1].title.Field.SetText("") } // it was the previous signer's
+	e.issuer.field.OnSelected = func(int) {
+		if issuer := e.issuer.value(); issuer != value.Issuer {
+			e.followIssuer(kind, value.Issuer, issuer)
+			value.Issuer = issuer
+		}
+	}
 	for _, r := range value.Recipients {
 		e.addRecipient(r)
 	}
@@ -99,12 +107,49 @@ func (e *Editor) option(r org.Recipient) dropdown.Option {
 	return dropdown.Option{Label: recipientName(e.room, r), Detail: e.room.PersonOn(r.Person, org.DateOf(e.form.Now())).FullPosition()}
 }
 
-func (e *Editor) addCapacityFields(capacity []org.CapacityLine) {
+// followIssuer proposes the symbol and the signer's capacity that the chosen issuer uses for other documents.
+func (e *Editor) followIssuer(ownKind official.Kind, previous, issuer org.UnitID) {
+	suffixes := map[org.UnitID]string{}
+	for _, b := range e.room.Org.SortedBodies() {
+		for _, kind := range append(official.AllKinds(), ownKind) { // the last match wins
+			d := b.Documents[org.DocumentKind(kind)]
+			if _, suffix, ok := strings.Cut(d.Symbol, "-"); ok && kind.Series() != official.Letter { // a letter's begins with the issuer
+				suffixes[d.Issuer] = suffix
+			}
+			if d.Issuer == issuer && d.Signer != "" && d.Signer == e.signer.value() {
+				e.setCapacity(d.Capacity)
+			}
+		}
+	}
+	parts := strings.Split(e.symbol.Value(), "-")
+	if at := slices.Index(parts, suffixes[previous]); at >= 0 && parts[at] != "" && suffixes[issuer] != "" {
+		parts[at] = suffixes[issuer]
+	}
+	e.symbol.Field.SetText(strings.Join(slices.Compact(parts), "-"))
+	e.symbol.Field.SetHelp(i18n.T("issuer.changed"))
+	e.form.Refresh()
+}
+
+// capacityLines spreads a capacity over all lines of the form, with the signer's own title in the last.
+func capacityLines(capacity []org.CapacityLine) []org.CapacityLine {
 	lines := make([]org.CapacityLine, org.MaxCapacityLines)
 	if n := len(capacity); n > 0 {
 		copy(lines, capacity[:n-1])
 		lines[len(lines)-1] = capacity[n-1]
 	}
+	return lines
+}
+
+func (e *Editor) setCapacity(capacity []org.CapacityLine) {
+	for i, line := range capacityLines(capacity) {
+		authority := e.lines[i].authority
+		authority.field.SetSelected(max(0, slices.Index(authority.values, line.Authority)))
+		e.lines[i].title.Field.SetText(line.Title)
+	}
+}
+
+func (e *Editor) addCapacityFields(capacity []org.CapacityLine) {
+	lines := capacityLines(capacity)
 	for i, line := range lines {
 		authorities, titleKey := []org.Authority{org.OnBehalfOf, org.AsDeputy, org.ByOrder, org.ByAuthorization}, "issuer.ground_title"
 		if i == len(lines)-1 {

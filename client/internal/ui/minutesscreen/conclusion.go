@@ -194,3 +194,15 @@ func (v *conclusionPage) openEditor() {
 	v.Shell.Push(w)
 	v.Shell.Window.Canvas().Focus(w.Field.Focusable())
 }
+
+// UnsavedConclusions returns the items whose conclusion has a different text in a draft on this device, and can still be saved.
+func (a *Area) UnsavedConclusions(meetingID string) (out []agenda.ItemRow) {
+	for _, item := range a.Minutes.NoteTargets(meetingID) {
+		if text := pane.DraftText(a.Shell.Drafts, conclusionDraftKey(meetingID, item.ID)); text != "" {
+			if v := a.Conclusions.Conclusion(meetingID, item.ID); v.CanWrite && text != v.Item.Conclusion.Text {
+				out = append(out, v.Item)
+			}
+		}
+	}
+	return out
+}

@@ -55,6 +55,8 @@ func (v *tab) refreshNotes() {
 		v.speaker.SetText(i18n.JoinWithDots(i18n.T("vote.state.accepting_ballots"), i18n.T("vote.turnout", m.VotedCount, m.VoterCount)))
 	case m.NeedsAmendedText:
 		v.speaker.SetText(i18n.T("notes.chair_waits"))
+	case m.SpeakerIsAbsent:
+		v.speaker.SetText(i18n.T("notes.speaks_absent", m.Speaker))
 	case m.Speaker != "":
 		v.speaker.SetText(i18n.T("notes.speaks", m.Speaker))
 	default:

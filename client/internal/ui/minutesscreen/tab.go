@@ -178,8 +178,8 @@ func (v *tab) refreshConclusion() {
 
 // Reminder names the item whose conclusion has unsaved text, or is empty.
 func (v *tab) Reminder() string {
-	if f := v.conclusion; f != nil && f.isEdited() {
-		return i18n.T("conclusion.unsaved", f.conclusionView.Item.Number)
+	if items := v.UnsavedConclusions(v.meetingID); len(items) > 0 {
+		return i18n.T("conclusion.unsaved", items[0].Number)
 	}
 	return ""
 }

@@ -29,6 +29,10 @@ type Area struct {
 	OpenReader     func(display.ReaderOptions)
 	EmbedReader    func(display.ReaderOptions) display.Reader
 	AddToLibrary   func(t officialdocs.Target)
+	// UnsavedConclusions returns the items whose conclusion was typed on this device and not saved.
+	UnsavedConclusions func(meetingID string) []agenda.ItemRow
+	// HasOutdatedTasks reports whether an item's conclusion has changed since a task was copied from it.
+	HasOutdatedTasks func(meetingID string, item meeting.ItemID) bool
 	// LacksTasks reports whether the tasks in an item's conclusion still have to be assigned.
 	LacksTasks func(meetingID string, item meeting.ItemID) bool
 	// OpenTab shows the tab for documents of a meeting's page. HasTab reports whether that is the user's result of NewTab.

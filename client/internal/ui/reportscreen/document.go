@@ -31,6 +31,7 @@ type document struct {
 	isShown   func() bool
 	onRemoved func()
 	view      officialdocs.View
+	warnings  []string
 	vacancies []officialdocs.Vacancy // of the whole meeting
 	scroll    *widget.Scroll         // of the details
 	pages     display.Reader         // nil if there is no file
@@ -72,8 +73,11 @@ func (v *document) load() any {
 	if v.pages != nil {
 		pages = v.pages.Model()
 	}
-	v.vacancies = v.Official.Vacancies(v.meetingID)
-	return []any{v.view, v.vacancies, pages, v.documentState, i18n.CurrentLanguage()}
+	v.vacancies, v.warnings = v.Official.Vacancies(v.meetingID), nil
+	for _, w := range v.view.Warnings(v.Agenda.Meeting(v.meetingID).Items, v.UnsavedConclusions(v.meetingID), v.HasOutdatedTasks) {
+		v.warnings = append(v.warnings, i18n.T(w.Key, w.List))
+	}
+	return []any{v.view, v.warnings, v.vacancies, pages, v.documentState, i18n.CurrentLanguage()}
 }
 
 // isUrgent reports whether the document waits for the user.
@@ -84,7 +88,11 @@ func (v *document) buildStepTexts() (out []fyne.CanvasObject) {
 	if step := stepText(v.view.Row); step != "" && !v.view.Outdated {
 		out = append(out, widget.NewText(step, widget.StyleCardTitle))
 	}
-	if help := stepHelp(v.view); help != "" && !v.view.Outdated {
+	help := stepHelp(v.view)
+	if v.view.SignerRole != "" && !v.supports(officialdocs.ActionSign) {
+		help = i18n.Join(" ", i18n.T("issuing.help_sign_elsewhere"), help)
+	}
+	if help != "" && !v.view.Outdated {
 		out = append(out, widget.NewText(help, widget.StyleBody))
 	}
 	return out
@@ -165,6 +173,11 @@ func (v *document) buildNotices() []fyne.CanvasObject {
 	}
 	if changed := i18n.Refusal("official_changed_since_approval"); v.view.ChangedSinceApproval && v.failure != changed {
 		add(widget.BannerNotice, changed)
+	} else if v.view.IsRescheduled {
+		add(widget.BannerNotice, i18n.T("issuing.rescheduled"))
+	}
+	for _, warning := range v.warnings {
+		add(widget.BannerNotice, warning)
 	}
 	if v.view.Outdated && v.view.Viewer.IsSecretary && v.failure != "" {
 		add(widget.BannerError, v.failure)

@@ -151,12 +151,22 @@ func (v *document) afterSaving(f func()) {
 	v.afterEditsAreSaved(documentKey{v.meetingID, v.ref}, f)
 }
 
-func (v *document) submit() {
-	t := v.view.Target
-	v.afterSaving(func() { v.Official.Submit(t, time.Time{}, v.startRequest("issuing.busy")) })
+// beforeSubmitting is like afterSaving, but asks first if there are warnings.
+func (v *document) beforeSubmitting(f func()) {
+	if len(v.warnings) == 0 {
+		v.afterSaving(f)
+		return
+	}
+	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("issuing.check_first"), HelpText: i18n.Join("\n\n", v.warnings...),
+		YesLabel: i18n.T("issuing.submit_anyway"), NoLabel: i18n.T("common.cancel")}, func() { v.afterSaving(f) })
 }
 
-func (v *document) requestComments() { v.afterSaving(v.openDeadlineForm) }
+func (v *document) submit() {
+	t := v.view.Target
+	v.beforeSubmitting(func() { v.Official.Submit(t, time.Time{}, v.startRequest("issuing.busy")) })
+}
+
+func (v *document) requestComments() { v.beforeSubmitting(v.openDeadlineForm) }
 
 // approve reads the target before startRequest updates the view model, so that it names the file on the screen.
 func (v *document) approve() {

@@ -155,8 +155,8 @@ func signaturesText(v officialdocs.View) string {
 	for _, role := range v.MissingSignatures {
 		if name := v.Signers.Of(role).Name; name != "" && v.State == official.Approved {
 			lines = append(lines, i18n.T("issuing.to_be_signed_by", name))
-		} else if role == official.Seal && len(v.Signatures) > 0 {
-			lines = append(lines, i18n.T("issuing.to_be_sealed"))
+		} else if role == official.Seal && v.State == official.Approved {
+			lines = append(lines, i18n.Join(": ", i18n.T("issuing.to_be_sealed"), v.IssuerName))
 		}
 	}
 	return i18n.Join("\n", lines...)

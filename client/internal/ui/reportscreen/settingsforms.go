@@ -33,7 +33,7 @@ func (a *Area) openForm(title, saveLabel string, build func(*form.Form) []fyne.C
 func (v *document) openIssuingForm() {
 	m := v.view
 	v.openForm(i18n.T("issuing.choose_issuing"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
-		editor := issuingform.New(f, v.Official.Office(), m.Issuing)
+		editor := issuingform.New(f, v.Official.Office(), m.Ref.Type, m.Issuing)
 		objects := append([]fyne.CanvasObject{widget.NewText(i18n.T("issuing.choose_issuing_help"), widget.StyleSecondary)}, editor.Objects()...)
 		var subject *form.Input
 		if m.Ref.AcceptsSubject() {

@@ -12,6 +12,8 @@ import (
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/ink"
@@ -220,4 +222,27 @@ func TestLateRollCallIsPointedOutUntilItIsCorrected(t *testing.T) {
 	if s.Update(); s.ShowsText(warning) {
 		t.Error("the warning stays after the correction")
 	}
+}
+
+func TestSubmittingAsksAboutAConclusionTypedBeforeARestart(t *testing.T) {
+	f := fakeDrafting()()
+	f.ConclusionView.Item, f.ConclusionView.CanWrite = f.MeetingView.Items[1], true
+	s := startOnTab(t, f)
+	field := input.NewTextField("", "")
+	pane.NewDraft(screensUnderTest(s).Shell.Drafts, "conclusion/m/i2", field)
+	field.SetText("Thống nhất.")
+	s.Update()
+	expectText(s, i18n.T("conclusion.unsaved", "2"))
+	expectText(s, i18n.T("issuing.unsaved_help", "2"))
+	if pressNext(s, i18n.T("issuing.submit")); latestMinutes(s).State == official.Submitted {
+		t.Error("submitted without a question")
+	}
+}
+
+func TestNoticeWarnsOfATaskFromAnEarlierConclusion(t *testing.T) {
+	f := fakeDrafting()()
+	f.MayAssign, f.ItemWithOutdatedTasks = true, f.MeetingView.Items[0].ID
+	s := startOnTab(t, f)
+	press(s, "reports.kind.notice")
+	expectText(s, i18n.T("issuing.outdated_tasks", "1"))
 }

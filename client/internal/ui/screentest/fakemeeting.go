@@ -30,7 +30,10 @@ func (f *Fake) Questions(string) speakers.QuestionsView { return f.QuestionsView
 
 func (f *Fake) QuestionAddressees(string) []device.PersonRow { return SamplePeople()[:4] }
 
-func (f *Fake) AskQuestion(_ string, to meeting.PersonID, text string) error {
+func (f *Fake) AskQuestion(_ string, asker, to meeting.PersonID, text string) error {
+	if asker != "" {
+		text += " for " + string(asker)
+	}
 	return f.recordCommand("question to %s: %s", to, text)
 }
 

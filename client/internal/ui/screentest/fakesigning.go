@@ -44,3 +44,5 @@ func (f *Fake) Sign(doc signing.Document, c signing.Choice, secret string, done 
 	f.FinishSigning = done
 	return func() { f.record("stop signing") }
 }
+
+func (f *Fake) IsOtherUnitsSeal(signing.Certificate, signing.Document) bool { return false }

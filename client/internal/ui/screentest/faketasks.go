@@ -31,17 +31,18 @@ func (f *Fake) NewSubtask(parent task.ID) tasks.TaskDraft {
 
 // FakeTasks holds the task data of a fake.
 type FakeTasks struct {
-	TaskBoard        tasks.Board
-	OthersTasks      []tasks.TaskRow
-	MayAssign        bool
-	SuggestedDrafts  []tasks.TaskDraft // parsed from the conclusion
-	AssignedDrafts   []tasks.TaskDraft
-	History          []tasks.HistoryEntry
-	Attachments      tasks.Attachments
-	Alerts           tasks.Alerts
-	Query            tasks.AssignedTaskQuery
-	SendAfterUploads func([]task.File) error // the step that waits for its uploads
-	Origin           tasks.Origin
+	TaskBoard             tasks.Board
+	OthersTasks           []tasks.TaskRow
+	MayAssign             bool
+	ItemWithOutdatedTasks meeting.ItemID
+	SuggestedDrafts       []tasks.TaskDraft // parsed from the conclusion
+	AssignedDrafts        []tasks.TaskDraft
+	History               []tasks.HistoryEntry
+	Attachments           tasks.Attachments
+	Alerts                tasks.Alerts
+	Query                 tasks.AssignedTaskQuery
+	SendAfterUploads      func([]task.File) error // the step that waits for its uploads
+	Origin                tasks.Origin
 	// CalendarPath is the path of the calendar feed, which has been replaced calendarRenewalCount times.
 	CalendarPath         string
 	calendarRenewalCount int
@@ -163,3 +164,7 @@ func (f *Fake) ConfirmTaskComplete(r tasks.TaskRow) error {
 
 // MeetingTasks returns OthersTasks.
 func (f *Fake) MeetingTasks(string) ([]tasks.TaskRow, bool) { return f.OthersTasks, true }
+
+func (f *Fake) HasOutdatedTasks(_ string, item meeting.ItemID) bool {
+	return item == f.ItemWithOutdatedTasks
+}

@@ -73,8 +73,13 @@ func nextChange(b protocol.Binding) (widget.Confirmation, protocol.Request[proto
 		YesLabel: i18n.T("bindings.confirm"), NoLabel: i18n.T("common.cancel")}
 	if change.Revoked {
 		ask.Title, ask.YesLabel, ask.Destructive = i18n.T("bindings.revoke_ask", b.HolderName), i18n.T("bindings.revoke"), true
-	} else if !roster.SubjectResembles(c.Subject, b.HolderName) && org.UnitKey(c.Subject) != org.UnitKey(b.HolderName) {
+	} else if !roster.SubjectResembles(c.Subject, b.HolderName) && !namesUnit(c, b.HolderName) {
 		ask.HelpText += "\n" + i18n.T("bindings.name_differs")
 	}
 	return ask, protocol.SaveBinding.With(change)
+}
+
+// namesUnit reports whether a seal's certificate has a unit's name. It may add the place, which an office's name often lacks.
+func namesUnit(c roster.Certificate, name string) bool {
+	return c.Unit != "" && strings.HasPrefix(org.UnitKey(c.Subject)+" ", org.UnitKey(name)+" ")
 }

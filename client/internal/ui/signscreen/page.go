@@ -145,13 +145,15 @@ func (v *signPage) buildCertificates() (objects []fyne.CanvasObject) {
 	for _, c := range all {
 		card := widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound, IsCurrent: isChosen(c)}, Title: c.Subject, Selected: isChosen(c),
 			Subtitle: i18n.T("sign.certificate", c.Issuer, datefmt.Date(c.NotAfter.Local()))}
-		objects = append(objects, widget.NewCard(card, func() { v.change(func() { v.state.choice.Certificate = c }) }))
+		objects = append(objects, widget.NewCard(card, func() { v.change(func() { v.state.choice.Certificate, v.state.problem = c, "" }) }))
 	}
 	switch {
 	case v.state.searching && len(all) == 0:
 		objects = append(objects, helpText(i18n.T("sign.searching")))
 	case !v.state.searching && !slices.ContainsFunc(v.state.certificates, isChosen) && (chosen.Fingerprint != "" || len(all) == 0):
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("sign.no_token"), i18n.T("sign.search"), v.findCertificates))
+	case !v.state.searching && chosen.Fingerprint == "":
+		objects = append(objects, widget.NewBanner(widget.BannerInfo, i18n.T("sign.choose_certificate"), i18n.T("sign.search"), func() { v.selectMethod(signing.Token) }))
 	}
 	return objects
 }
@@ -212,8 +214,12 @@ func (v *signPage) findCertificates() {
 		mainthread.DoAfterTap(func() {
 			v.change(func() {
 				v.state.searching, v.state.certificates = false, found
-				if v.state.choice.Certificate.Fingerprint == "" {
-					v.state.choice.Certificate = v.Signing.SuggestCertificate(found, v.document.Role)
+				isWrongSeal := func(c signing.Certificate) bool { return v.Signing.IsOtherUnitsSeal(c, v.document) }
+				if chosen := &v.state.choice.Certificate; chosen.Fingerprint == "" || isWrongSeal(*chosen) {
+					*chosen = v.Signing.SuggestCertificate(slices.DeleteFunc(slices.Clone(found), isWrongSeal), v.document.Role)
+					if chosen.Fingerprint == "" && slices.ContainsFunc(found, isWrongSeal) {
+						v.state.problem = i18n.T("issuing.other_seal")
+					}
 				}
 				for _, c := range found {
 					if c.Fingerprint == v.state.choice.Certificate.Fingerprint {

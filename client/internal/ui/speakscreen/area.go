@@ -60,5 +60,5 @@ type SpeakerService interface {
 	EndSpeech(meetingID string, person meeting.PersonID) error
 	Questions(meetingID string) speakers.QuestionsView
 	QuestionAddressees(meetingID string) []device.PersonRow
-	AskQuestion(meetingID string, to meeting.PersonID, text string) error
+	AskQuestion(meetingID string, asker, to meeting.PersonID, text string) error
 }

@@ -43,12 +43,12 @@ func (s *floorControls) Model() any {
 	if at := s.floorView.Speaker; s.floorView.IsSpeaking && at.HasTimeLimit() {
 		clock.UpdateAtNext(time.Minute, at.Since.Add(at.Limit))
 	}
-	if s.floorView.SpeakingNote == "" {
+	if s.noteText() == "" {
 		s.note = nil
 	}
 	return floorControlsModel{HasRequestToSpeakButton: s.hasRequestToSpeakButton(), CanQueueOtherSpeakers: s.canQueueOtherSpeakers(),
 		IsLastSpeakingMinute: s.floorView.IsSpeaking && s.floorView.Speaker.InLastMinute(clock.Now()), QueuePosition: s.floorView.QueuePosition, Kind: s.floorView.RequestKind,
-		SpeakingNote: s.floorView.SpeakingNote, SpeakingTurnText: s.speakingTurnText(), IsRequestUnsent: s.floorView.IsRequestUnsent}
+		SpeakingNote: s.noteText(), SpeakingTurnText: s.speakingTurnText(), IsRequestUnsent: s.floorView.IsRequestUnsent}
 }
 
 // announceSpeaker has a screen reader name each new speaker.
@@ -103,7 +103,7 @@ func (s *floorControls) Banner() fyne.CanvasObject {
 	}
 	banner := widget.NewBanner(widget.BannerNotice, display.JoinWithDots(mine, display.MeetingAndItem("", s.floorView.ItemNumber)),
 		i18n.T("floor.done"), func() { s.Shell.ShowCommandResult(s.Speakers.EndSpeech(s.meetingID, "")) })
-	if s.floorView.SpeakingNote == "" {
+	if s.noteText() == "" {
 		return banner
 	}
 	return s.withSpeakingNote(banner)

@@ -15,6 +15,14 @@ import (
 // maxNoteShare is the largest part of the window's height that the text of a speaking note takes.
 const maxNoteShare = 0.26
 
+// noteText returns what the user needs while speaking: the questions to answer, and the speaking note.
+func (s *floorControls) noteText() (text string) {
+	for _, q := range s.floorView.Questions {
+		text = i18n.Join("\n", text, i18n.T("question.of", q.AskerName)+": "+q.Text)
+	}
+	return i18n.Join("\n", text, s.floorView.SpeakingNote)
+}
+
 // withSpeakingNote puts the user's speaking note above the banner. The user can fold it, to see the page.
 func (s *floorControls) withSpeakingNote(banner *widget.Banner) fyne.CanvasObject {
 	if s.note == nil {
@@ -31,7 +39,7 @@ func (s *floorControls) withSpeakingNote(banner *widget.Banner) fyne.CanvasObjec
 		toggle.Set(icons.ChevronUp, i18n.T("summary.speaking"))
 		body = widget.WithPadding(12, 0, widget.NewText(i18n.T("summary.speaking"), widget.StyleSecondary))
 	}
-	n.text = widget.WithPadding(12, 8, pane.Paragraphs(s.floorView.SpeakingNote, widget.StyleBody))
+	n.text = widget.WithPadding(12, 8, pane.Paragraphs(s.noteText(), widget.StyleBody))
 	pane.SetScrollContent(n.scroll, n.text)
 	content := widget.WithPadding(0, 2, widget.Column(2, widget.Row(0, 0, body, toggle), banner))
 	return widget.NewTightPanel(content).WithColors(theme.CardBackground, theme.BorderColor)

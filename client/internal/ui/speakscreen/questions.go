@@ -1,11 +1,14 @@
 package speakscreen
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -42,8 +45,8 @@ func (v *questionsPage) Title() string { return i18n.T("question.title") }
 func (v *questionsPage) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	for _, q := range v.data.View.Rows {
-		if q.AskedByUser {
-			objects = append(objects, v.ownQuestionPanel(q))
+		if q.AskedByUser || v.data.View.AsksForOthers {
+			objects = append(objects, v.questionPanel(q))
 		}
 	}
 	if len(v.data.People) == 0 {
@@ -53,20 +56,26 @@ func (v *questionsPage) Draw() fyne.CanvasObject {
 	}
 	for _, p := range v.data.People {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition(), ShowChevron: true},
-			func() { v.openQuestionForm(v.meetingID, p) }))
+			func() { v.openQuestionForm(p) }))
 	}
 	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
 }
 
-// ownQuestionPanel shows one of the user's unanswered questions.
-func (v *questionsPage) ownQuestionPanel(q speakers.QuestionRow) fyne.CanvasObject {
+func (v *questionsPage) questionPanel(q speakers.QuestionRow) fyne.CanvasObject {
 	state := "question.sent"
-	if q.State == floor.CalledForAnswer {
+	switch {
+	case q.BeingAnswered:
 		state = "question.called"
-	} else if q.IsUnsent {
+	case q.State == floor.CalledForAnswer:
+		state = "question.was_called"
+	case q.IsUnsent:
 		state = "question.unsent"
 	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T(state, q.Addressee.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleBody)}
+	status := i18n.T(state, q.Addressee.Name)
+	if !q.AskedByUser {
+		status = i18n.JoinWithDots(i18n.T("question.of", q.Asker.Name), status)
+	}
+	objects := []fyne.CanvasObject{widget.NewText(status, widget.StyleSecondary), widget.NewText(q.Text, widget.StyleBody)}
 	if q.CanWithdraw {
 		objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("question.withdraw"), widget.ButtonTinted, func() {
 			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.WithdrawQuestion{Item: v.data.View.Item, Question: q.ID}))
@@ -75,19 +84,36 @@ func (v *questionsPage) ownQuestionPanel(q speakers.QuestionRow) fyne.CanvasObje
 	return widget.NewPanel(widget.Column(8, objects...))
 }
 
-func (a *Area) openQuestionForm(meetingID string, to device.PersonRow) {
+func (v *questionsPage) openQuestionForm(to device.PersonRow) {
 	var question shell.TextFieldWithDraft
-	question.EnsureField(a.Shell, "question/"+meetingID+"/"+string(to.ID), func() *input.TextField {
+	question.EnsureField(v.Shell, "question/"+v.meetingID+"/"+string(to.ID), func() *input.TextField {
 		return input.NewTextArea(i18n.T("question.text"), "", 5)
 	})
+	var asker meeting.PersonID
+	objects := []fyne.CanvasObject{widget.NewText(to.FullPosition(), widget.StyleSecondary)}
+	if v.data.View.AsksForOthers {
+		people := slices.DeleteFunc(slices.Clone(v.data.People), func(p device.PersonRow) bool { return p.ID == to.ID })
+		options := make([]dropdown.Option, len(people))
+		for i, p := range people {
+			options[i] = dropdown.Option{Label: p.Name, Detail: p.FullPosition()}
+		}
+		objects = append(objects, dropdown.New(i18n.T("question.asker"), options, -1, func(i int) {
+			asker = people[i].ID
+			question.Field.SetError("")
+		}))
+	}
 	submit := func() bool {
-		if !question.SubmitText(floor.MaxQuestionText, func(text string) error { return a.Speakers.AskQuestion(meetingID, to.ID, text) }) {
+		if v.data.View.AsksForOthers && asker == "" {
+			question.Field.SetError(i18n.T("question.asker_needed"))
+			return false
+		}
+		if !question.SubmitText(floor.MaxQuestionText, func(text string) error { return v.Speakers.AskQuestion(v.meetingID, asker, to.ID, text) }) {
 			return false
 		}
 		question.Draft.Discard()
-		a.Shell.ShowSent(a.Agenda.Meeting(meetingID).Status, "question.thanks")
+		v.Shell.ShowSent(v.Agenda.Meeting(v.meetingID).Status, "question.thanks")
 		return true
 	}
-	a.Shell.ShowForm(shell.FormDialog{Title: i18n.T("question.to", to.Name), SubmitLabel: i18n.T("common.send"), Submit: submit,
-		Objects: []fyne.CanvasObject{widget.NewText(to.FullPosition(), widget.StyleSecondary), question.Field}})
+	v.Shell.ShowForm(shell.FormDialog{Title: i18n.T("question.to", to.Name), SubmitLabel: i18n.T("common.send"), Submit: submit,
+		Objects: append(objects, question.Field)})
 }

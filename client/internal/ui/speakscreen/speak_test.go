@@ -4,8 +4,11 @@ import (
 	"testing"
 	"time"
 
+	"fyne.io/fyne/v2/test"
+
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
@@ -104,7 +107,7 @@ func TestQuestionScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	whom := func(s *screentest.Harness) { areaUnderTest(s).OpenQuestions("m") }
 	form := func(s *screentest.Harness) {
-		areaUnderTest(s).openQuestionForm("m", screentest.SamplePeople()[0])
+		(&questionsPage{Area: areaUnderTest(s), meetingID: "m"}).openQuestionForm(screentest.SamplePeople()[0])
 	}
 	for _, p := range []screentest.Case{
 		{"question-agenda-vi", fakeWithQuestion, screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.Pop(); s.OpenAgenda("m") }},
@@ -167,5 +170,26 @@ func TestQueuedRequestShowsNoTurn(t *testing.T) {
 	s.Fake.FloorView.IsRequestUnsent = true
 	if s.Update(); s.ShowsText(i18n.T("floor.turn_short", 3)) || !s.ShowsText(i18n.T("state.unsent")) {
 		t.Error("the request looks registered")
+	}
+}
+
+func TestSecretaryMustSayWhoseQuestionItIs(t *testing.T) {
+	f, people := fakeWithQuestion(), screentest.SamplePeople()
+	f.QuestionsView.AsksForOthers = true
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	areaUnderTest(s).OpenQuestions("m")
+	s.Tap(people[1].Name)
+	s.DialogFields()[0].SetText("Vì sao chậm?")
+	if s.Tap(i18n.T("common.send")); s.DialogFields() == nil {
+		t.Fatalf("sent without an asker: %q", f.RecordedCommands)
+	}
+	for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
+		if asker, ok := o.(*dropdown.DropDown); ok {
+			asker.OnSelected(1) // the addressee is not offered
+		}
+	}
+	s.Tap(i18n.T("common.send"))
+	if !s.HasRecordedCommand("question to " + string(people[1].ID) + ": Vì sao chậm? for " + string(people[2].ID)) {
+		t.Errorf("commands: %q", f.RecordedCommands)
 	}
 }

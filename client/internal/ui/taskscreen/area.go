@@ -43,6 +43,11 @@ func (a *Area) LacksTasks(meetingID string, item meeting.ItemID) bool {
 	return isLoaded && a.Assign.HasUnassignedTasks(meetingID, item)
 }
 
+// HasOutdatedTasks reports whether an item's conclusion has changed since a task was copied from it, and the user may assign tasks.
+func (a *Area) HasOutdatedTasks(meetingID string, item meeting.ItemID) bool {
+	return a.Assign.CanAssignTasks() && a.Assign.HasOutdatedTasks(meetingID, item)
+}
+
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
 	Commands device.Submitter
@@ -89,6 +94,7 @@ type AssignService interface {
 	NewConclusionTask(meetingID string, item meeting.ItemID) tasks.TaskDraft
 	SuggestConclusionTasks(meetingID string, item meeting.ItemID) []tasks.TaskDraft
 	HasUnassignedTasks(meetingID string, item meeting.ItemID) bool
+	HasOutdatedTasks(meetingID string, item meeting.ItemID) bool
 	AssignTask(draft tasks.TaskDraft) (id task.ID, err error)
 	SubtaskAssignOptions(parent task.ID) tasks.AssignOptions
 	NewSubtask(parent task.ID) tasks.TaskDraft

@@ -22,6 +22,7 @@ type tasksFromConclusion struct {
 	AssignedTasks  []tasks.TaskRow
 	People         []device.PersonRow
 	CanAssign      bool
+	HasOutdated    bool
 }
 
 func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revision int) (set tasksFromConclusion) {
@@ -40,7 +41,7 @@ func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revisi
 	}
 	if g.CanAssign {
 		set.CanAssign, set.People, set.SuggestedTasks = true, g.People, a.Assign.SuggestConclusionTasks(meetingID, item)
-		set.BlankDraft = a.Assign.NewConclusionTask(meetingID, item)
+		set.BlankDraft, set.HasOutdated = a.Assign.NewConclusionTask(meetingID, item), a.HasOutdatedTasks(meetingID, item)
 	}
 	return set
 }
@@ -51,6 +52,9 @@ func (a *Area) conclusionTaskCards(set tasksFromConclusion) (out []fyne.CanvasOb
 		return nil
 	}
 	out = append(out, widget.WithPadding(0, 8, widget.NewText(i18n.T("task.from_conclusion"), widget.StyleHeading)))
+	if set.HasOutdated {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("task.outdated"), "", nil))
+	}
 	for _, w := range set.SuggestedTasks {
 		lead, due := "", i18n.T("task.no_due")
 		if at := slices.IndexFunc(set.People, func(p device.PersonRow) bool { return p.ID == w.Assignee }); at >= 0 {

@@ -1,6 +1,8 @@
 package taskscreen
 
 import (
+	"cmp"
+
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/task"
 )
@@ -21,7 +23,7 @@ func (a *Area) NotifyUpdates() {
 	case len(w.ChangedTasks) == 1 && w.ChangedTasks[0].State == task.Open && w.ChangedTasks[0].IsAssignee:
 		caption = i18n.T("task.arrived", taskTitle(w.ChangedTasks[0].Task))
 	case len(w.ChangedTasks) == 1:
-		caption = i18n.T("task.moved", taskTitle(w.ChangedTasks[0].Task), stateCell(w.ChangedTasks[0]).Text)
+		caption = i18n.Join(": ", lastStepText(w.ChangedTasks[0].Task), taskTitle(w.ChangedTasks[0].Task))
 	default:
 		return
 	}
@@ -29,4 +31,17 @@ func (a *Area) NotifyUpdates() {
 	if a.Shell.Options.ShowSystemNotification != nil {
 		a.Shell.Options.ShowSystemNotification(i18n.T("app.title"), caption)
 	}
+}
+
+// lastStepText says what happened last, and names the assignee if they did it.
+func lastStepText(t task.Task) string {
+	var step task.HistoryStep
+	if n := len(t.Steps); n > 0 {
+		step = t.Steps[n-1]
+	}
+	text := i18n.T(cmp.Or(historyStyleByEventKind[step.Kind].word, "task.updated"))
+	if step.By == t.Assignee.Person {
+		return i18n.JoinWithDots(t.Assignee.Name, text)
+	}
+	return text
 }

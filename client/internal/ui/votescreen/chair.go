@@ -38,6 +38,7 @@ type ChairActions interface {
 	RepeatVote(vote agenda.VoteRef, asOpenVote bool) (newVote agenda.VoteRef, err error)
 	// EligibleVoters lists the people who see an item.
 	EligibleVoters(meetingID string, item meeting.ItemID) votes.EligibleVoters
+	PossibleTellers(vote agenda.VoteRef) []votes.EligibleVoter
 	// ManualTally returns the manual tally form. ok is false if this user has none.
 	ManualTally(vote agenda.VoteRef) (tally votes.ManualTallyView, ok bool)
 	// CastBallotFor enters a ballot on behalf of someone who votes orally.
@@ -89,7 +90,8 @@ func (c *ChairPanel) Refresh() {
 		c.lastErr = nil
 	}
 	for _, r := range c.view.Votes {
-		if r.State == meeting.QuestionDisplayed || r.State == meeting.AcceptingBallots || r.State == meeting.PollClosed || r.State == meeting.Tallied && r.Result == nil {
+		resultMayChange := r.State == meeting.Tallied && (r.Result == nil || r.CloseCause == meeting.ClosedByManualTally)
+		if r.State == meeting.QuestionDisplayed || r.State == meeting.AcceptingBallots || r.State == meeting.PollClosed || resultMayChange {
 			c.actions.RefreshVoteStatus(r.VoteRef)
 		}
 	}
@@ -331,9 +333,13 @@ func (c *ChairPanel) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
 
 func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObject) {
 	if len(vote.NotYetVoted) == 0 {
-		return append(out, widget.NewWrappingRow(8, widget.NewChip(i18n.T("vote.chair.all_voted"), widget.ChipPositive).WithIcon(icons.Check)))
+		out = append(out, widget.NewWrappingRow(8, widget.NewChip(i18n.T("vote.chair.all_voted"), widget.ChipPositive).WithIcon(icons.Check)))
+		if len(vote.EnteredBallots) == 0 {
+			return out
+		}
+	} else {
+		out = append(out, widget.NewText(i18n.T("vote.chair.not_yet", len(vote.NotYetVoted)), widget.StyleCardTitle))
 	}
-	out = append(out, widget.NewText(i18n.T("vote.chair.not_yet", len(vote.NotYetVoted)), widget.StyleCardTitle))
 	if vote.CanVoteOnBehalf {
 		out = append(out, widget.NewText(i18n.T("vote.for.tap"), widget.StyleSecondary))
 	}
@@ -351,7 +357,7 @@ func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObje
 			return []fyne.CanvasObject{widget.NewCard(data, voteFor)}
 		}}
 	}
-	if c.showsTables() {
+	if rows = append(rows, c.enteredBallotRows(vote)...); c.showsTables() {
 		rows = c.notVotedList.KeepRows(rows, func(id string) table.Cell {
 			if slices.ContainsFunc(vote.Electors, func(e votes.VoterRow) bool { return e.Voted && string(e.ID) == id }) {
 				return table.Cell{Text: i18n.T("vote.desk.voted"), Color: theme.PositiveColor}
@@ -359,7 +365,7 @@ func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObje
 			return table.Cell{Text: i18n.T("vote.desk.no_longer_awaited")}
 		})
 	}
-	return append(out, c.notVotedList.TableOrList(rows, namelist.PositionColumn(), table.Column{Width: 140}))
+	return append(out, c.notVotedList.TableOrList(rows, namelist.PositionColumn(), table.Column{Width: 190}))
 }
 
 func (c *ChairPanel) extendVote(vote votes.VoteRow) {

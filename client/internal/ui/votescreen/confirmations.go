@@ -24,6 +24,7 @@ func openVoteConfirmation(vote votes.VoteRow) (q widget.Confirmation, isNeeded b
 		}
 	}
 	if len(names) > 0 { // nobody can enter a secret ballot for another person
+		q.NoLabel = i18n.T("vote.chair.use_paper")
 		q.HelpText = i18n.Join(" ", q.HelpText, i18n.T("vote.chair.secret_needs_device", strings.Join(names, ", ")))
 	}
 	return q, q.HelpText != ""

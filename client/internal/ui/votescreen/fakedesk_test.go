@@ -149,3 +149,7 @@ func (a *fakeVotePanelActions) ItemVotes(_ string, item meeting.ItemID) votes.Vo
 	v.Total, v.Votes = len(v.Votes), slices.DeleteFunc(slices.Clone(v.Votes), func(r votes.VoteRow) bool { return r.Item != cmp.Or(item, v.CurrentItem) })
 	return v
 }
+
+func (a *fakeVotePanelActions) PossibleTellers(agenda.VoteRef) []votes.EligibleVoter {
+	return testEligibleVoters().People
+}

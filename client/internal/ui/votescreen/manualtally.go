@@ -288,7 +288,7 @@ func (f *manualTallyForm) readTally() (out poll.ManualTally, invalidField *input
 			return refuse(f.countFields[at], "vote.figures.more_than_cast", valid)
 		}
 		if sum > f.view.MaxSelectedOptions*valid {
-			return refuse(f.ballotsCastField, "vote.figures.too_many_marks", sum, f.view.MaxSelectedOptions*valid)
+			return refuse(f.countFields[len(f.countFields)-1], "vote.figures.too_many_marks", sum, f.view.MaxSelectedOptions*valid, valid)
 		}
 	}
 	if out.Chairman >= 0 && out.Counts[out.Chairman] == 0 {

@@ -80,7 +80,7 @@ func (f *manualTallyForm) readGrades(out poll.ManualTally) (poll.ManualTally, *i
 		}
 		if sum > valid {
 			last := row.fields[len(row.fields)-1]
-			last.SetError(i18n.T("vote.figures.too_many_marks", sum, valid))
+			last.SetError(i18n.T("vote.figures.too_many_marks", sum, valid, valid))
 			return out, last
 		}
 		out.Grades = append(out.Grades, counts)

@@ -92,7 +92,7 @@ func repeatLabelKey(vote votes.VoteRow) string {
 
 // openTellersForm selects the participants who count the ballots.
 func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
-	people, isChosen := c.actions.EligibleVoters(vote.Meeting, vote.Item).People, map[meeting.PersonID]bool{}
+	people, isChosen := c.actions.PossibleTellers(vote.VoteRef), map[meeting.PersonID]bool{}
 	for _, p := range vote.Tellers {
 		isChosen[p.ID] = true
 	}

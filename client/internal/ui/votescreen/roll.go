@@ -20,6 +20,9 @@ func (c *ChairPanel) buildVoterConnectionList(vote votes.VoteRow) []fyne.CanvasO
 	if vote.IsWrittenOpinion {
 		return buildOpinionRecipientList(c.eligibleList, vote)
 	}
+	if len(vote.Electors) == 0 { // as in a draft, which no member can see
+		return nil
+	}
 	n, known := countConnectedVoters(vote)
 	title := i18n.T("vote.desk.electors")
 	if known {

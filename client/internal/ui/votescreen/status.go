@@ -16,6 +16,7 @@ type Status struct {
 	Text string
 	// IsBlocked means that the vote cannot be opened. Text then says why.
 	IsBlocked bool
+	HasResult bool // Text is the result
 	// ClosesAt is zero unless the vote is open and has a time limit. It is on the device's clock.
 	ClosesAt time.Time
 	// Turnout is the share of the voters who have voted. It is 0 unless a vote of the sitting is open.
@@ -51,13 +52,16 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 			s.Turnout = float32(vote.VotedCount) / float32(max(vote.VoterCount, 1))
 		}
 		s.Text, s.ClosesAt = i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount), liveDeadline(vote)
+		if len(vote.NotYetVoted) == 0 && vote.VotedCount > 0 && vote.VotedCount < vote.VoterCount && !vote.IsWrittenOpinion {
+			s.Text = i18n.JoinWithDots(s.Text, i18n.T("vote.chair.rest_absent", vote.VoterCount-vote.VotedCount))
+		}
 		if vote.LoadingCount > 0 {
 			s.Text = i18n.JoinWithDots(s.Text, i18n.N("vote.chair.loading_count", vote.LoadingCount))
 		}
 	case vote.Obstacle != "":
 		s.Text, s.IsBlocked = i18n.Refusal(string(vote.Obstacle)), true
 	case vote.Result != nil:
-		s.Text = translatePhrase(vote.Result.Sentence)
+		s.Text, s.HasResult = translatePhrase(vote.Result.Sentence), true
 	}
 	return s
 }

@@ -13,12 +13,13 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/poll"
 )
 
 // oralVoteRow returns a vote in which the secretary may enter ballots for members who state their choice aloud.
 func oralVoteRow() votes.VoteRow {
 	r := openVoteRow()
-	r.CanVoteOnBehalf, r.Choices = true, sampleStandardChoices()
+	r.CanVoteOnBehalf, r.Choices, r.Mode = true, sampleStandardChoices(), poll.NamesShownAfterResult
 	return r
 }
 
@@ -75,5 +76,18 @@ func TestOralVoteScreenshots(t *testing.T) {
 		c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(r)}, o, size, nil)
 		c.openVoteOnBehalf(r, r.NotYetVoted[0])
 		return canvas
+	})
+}
+
+func TestVisibleEntryIsCorrectedWithoutAQuestion(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		row, who := oralVoteRow(), votes.VoterRow{ID: "late", Name: "Bùi Thị Mai"}
+		row.Mode, row.EnteredBallots = poll.NamesShownLive, []votes.EnteredBallot{{VoterRow: who, Choice: row.Choices[0].Label}}
+		o := &fakeVotePanelActions{view: votesView(row)}
+		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
+		c.OpenVotePage(row.VoteRef)
+		tapCard(t, canvas, who.Name)
+		tapLabel(t, canvas, translatePhrase(row.Choices[1].Label))
+		wantCalls(t, o.calls, `for late on v1 [1] ""`)
 	})
 }

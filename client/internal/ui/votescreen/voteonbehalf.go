@@ -7,13 +7,15 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen/namelist"
 	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/domain/poll"
 )
 
-// openVoteOnBehalf enters a vote given orally or on paper. It asks for confirmation, because nobody else can check the
-// entry.
+// openVoteOnBehalf enters a vote given orally or on paper. It asks for confirmation only if the entry could not be checked
+// afterwards: it stays hidden, or it is the last one and may close the vote.
 func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) {
 	leave := func() { c.stack.Back() }
 	objects := []fyne.CanvasObject{widget.NewText(voter.Name, widget.StyleHeading), widget.NewText(vote.Question, widget.StyleBody)}
@@ -36,6 +38,11 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 			c.showCommandResult(err)
 		}
 		objects = append(objects, widget.NewButton(translatePhrase(choice.Label), widget.ButtonTinted, func() {
+			if vote.Mode == poll.NamesShownLive && len(vote.NotYetVoted) > 1 {
+				widget.IgnoreSecondTap() // it would select a name below the page
+				send()
+				return
+			}
 			c.confirm(widget.Confirmation{Title: i18n.T("vote.for.ask", voter.Name, translatePhrase(choice.Label)), HelpText: i18n.T("vote.for.help"),
 				YesLabel: i18n.T("vote.for.yes"), NoLabel: i18n.T("common.cancel")}, send)
 		}).WithHeight(widget.ButtonHeightLarge).WithIcon(tone.Icon()))
@@ -45,4 +52,17 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 	}
 	footer := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { typed.Discard(); leave() }))
 	c.stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("vote.for.title"), leave, footer, objects...), IsPanel: c.isAtDesk})
+}
+
+// enteredBallotRows lists the entered ballots, so that a secretary can check and correct them.
+func (c *ChairPanel) enteredBallotRows(vote votes.VoteRow) (rows []namelist.Row) {
+	for _, e := range vote.EnteredBallots {
+		text, correct := i18n.Join(": ", i18n.T("vote.for.entered"), translatePhrase(e.Choice)), func() { c.openVoteOnBehalf(vote, e.VoterRow) }
+		rows = append(rows, namelist.Row{ID: string(e.ID), Name: e.Name, Cells: []table.Cell{{Text: e.Position}, {Text: text}}, OnPress: correct,
+			Objects: func() []fyne.CanvasObject {
+				data := widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: e.Name, Subtitle: text, Compact: true, ShowChevron: true}
+				return []fyne.CanvasObject{widget.NewCard(data, correct)}
+			}})
+	}
+	return rows
 }

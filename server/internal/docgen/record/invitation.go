@@ -3,6 +3,7 @@ package record
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
@@ -13,6 +14,8 @@ import (
 // first sitting opened or, if the meeting was rescheduled, the first sitting at the new time.
 type Invitation struct {
 	meeting.Description
+	// ReplacedStart is the start that the latest change replaced, or zero. The date of a further sitting replaces none.
+	ReplacedStart time.Time
 	// Chair is the first person in order of precedence who may preside.
 	Chair Person
 	// Invitees are the other people who are expected to reply, in order of precedence.
@@ -46,6 +49,9 @@ func BuildPlannedMeeting(s meeting.State) Meeting {
 // in s or in the latest state.
 func invitationOf(s, latest meeting.State) Invitation {
 	out := Invitation{Description: s.Description}
+	if r := s.Rescheduled; !r.Starts.Equal(s.Starts) && s.WasRescheduledBeforeOpening() {
+		out.ReplacedStart = r.Starts
+	}
 	for _, p := range sortPeopleByPrecedence(s.People) {
 		switch {
 		case out.Chair.Person == "" && p.HasRole(meeting.Chair):

@@ -31,9 +31,13 @@ func (s MeetingData) Invitation() (decree30.Document, error) {
 	for _, item := range plan.Agenda {
 		agenda = append(agenda, agendaLine(item))
 	}
+	when := s.plannedTime()
+	if !plan.ReplacedStart.IsZero() {
+		when += " (thay cho lịch đã thông báo: " + s.formatDateTime(plan.ReplacedStart) + ")"
+	}
 	out.Body = slices.Concat([]decree30.Block{
 		decree30.Paragraph(greeting),
-		decree30.LabeledParagraph("Tới dự", plan.Title+"."), decree30.LabeledParagraph("Thời gian", s.plannedTime()+"."),
+		decree30.LabeledParagraph("Tới dự", plan.Title+"."), decree30.LabeledParagraph("Thời gian", when+"."),
 		decree30.LabeledParagraph("Địa điểm", textOrFillInBlank(plan.Place)+"."), decree30.LabeledParagraph("Chủ trì", textOrFillInBlank(s.capitalizedNameWithHonorific(plan.Chair))+"."),
 		decree30.BlockGroup{ID: "invited", Blocks: []decree30.Block{decree30.Heading{Text: "Thành phần:", Level: 1}}},
 	}, orBlankLines(invitees), []decree30.Block{

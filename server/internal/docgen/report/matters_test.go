@@ -135,3 +135,14 @@ func TestNoticeRepeatsATaskOnlyIfItSaysMoreThanTheConclusion(t *testing.T) {
 		}
 	}
 }
+
+func TestNoticeMarksWhatChangedAfterTheConclusion(t *testing.T) {
+	changed := task.Task{Description: "Lập dự toán", Assignee: task.Party{Name: "Vũ Hà"}, Due: "2026-12-20"}
+	if got := taskDetails(changed); got != " Chủ trì: Vũ Hà. Thời hạn: ngày 20/12/2026." {
+		t.Errorf("as assigned: %q", got)
+	}
+	changed.DueChanged, changed.FormerAssignees = true, []task.PersonID{"an"}
+	if got := taskDetails(changed); strings.Count(got, "đã điều chỉnh") != 2 {
+		t.Errorf("extended and reassigned: %q", got)
+	}
+}

@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -32,6 +33,8 @@ func (s MeetingData) ConclusionNotice() (decree30.Document, error) {
 	return s.issue(official.Notice, out, time.Time{}), nil
 }
 
+var numberedLine = regexp.MustCompile(`(?m)^\d+\. `)
+
 // noticeBody returns the text of the notice of s.Item, or else of all items that are not restricted.
 func (s MeetingData) noticeBody() []decree30.Block {
 	sittings := s.coveredSittings()
@@ -39,11 +42,15 @@ func (s MeetingData) noticeBody() []decree30.Block {
 	for _, sitting := range sittings[1:] {
 		out = append(out, paragraphPart(fmt.Sprint("sitting ", sitting.Number), s.noticeIntroText(sitting)))
 	}
+	number := strconv.Itoa
+	if slices.ContainsFunc(s.Meeting.Items, func(i record.Item) bool { return !i.Restricted && numberedLine.MatchString(i.Conclusion.Text) }) {
+		number = romanNumeral
+	}
 	var parts []decree30.Block
 	add := func(id, heading string, blocks []decree30.Block) {
 		if len(blocks) > 0 {
 			if s.Item == "" { // the agenda's numbers would have gaps, because many items have no conclusion
-				heading = fmt.Sprint(len(parts)+1, ". ", heading)
+				heading = number(len(parts)+1) + ". " + heading
 			}
 			parts = append(parts, decree30.BlockGroup{ID: id, Blocks: append([]decree30.Block{decree30.Heading{Text: heading, Level: 1}}, blocks...)})
 		}
@@ -125,14 +132,13 @@ func (s MeetingData) matterPart(v record.Vote) decree30.Block {
 // taskBlocks states who has to do what, and by when, for an item or, if it is "", for the meeting as a whole. It omits the
 // tasks that the item's conclusion already states in full.
 func (s MeetingData) taskBlocks(item meeting.ItemID, conclusion string) (out []decree30.Block) {
-	conclusion = strings.Join(strings.Fields(conclusion), " ")
 	for _, t := range s.Tasks {
 		if t.Source.Item != item {
 			continue
 		}
 		work := strings.TrimRight(strings.Join(strings.Fields(t.Description), " "), ".;")
 		details := taskDetails(t)
-		if details == "" && strings.Contains(conclusion, work) {
+		if details == "" && t.IsStatedIn(conclusion) {
 			continue
 		}
 		if len(out) == 0 {
@@ -143,10 +149,12 @@ func (s MeetingData) taskBlocks(item meeting.ItemID, conclusion string) (out []d
 	return out
 }
 
-// taskDetails returns the sentences about the task's people and deadline, where its description does not state them.
+// taskDetails returns the sentences about the task's people and deadline, where its description does not state them. What
+// has changed since the assignment is marked, because the notice otherwise reports what was said at the meeting.
 func taskDetails(t task.Task) (out string) {
-	if !t.DescriptionNamesParties() {
-		out = " Chủ trì: " + partyName(t.Assignee) + "."
+	adjusted := map[bool]string{true: " (đã điều chỉnh sau khi giao)"}
+	if wasReassigned := len(t.FormerAssignees) > 0; wasReassigned || !t.DescriptionNamesParties() {
+		out = " Chủ trì" + adjusted[wasReassigned] + ": " + partyName(t.Assignee) + "."
 		var helpers []string
 		for _, p := range t.Helpers {
 			helpers = append(helpers, partyName(p))
@@ -156,7 +164,9 @@ func taskDetails(t task.Task) (out string) {
 		}
 	}
 	if t.Due != "" && !t.DescriptionStatesDue() {
-		out += " Thời hạn: ngày " + datefmt.Day(t.Due) + "."
+		out += " Thời hạn" + adjusted[t.DueChanged] + ": ngày " + datefmt.Day(t.Due) + "."
+	} else if t.Due == "" && t.DueChanged {
+		out += " Thời hạn đã được bỏ sau khi giao."
 	}
 	return out
 }

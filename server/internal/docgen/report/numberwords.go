@@ -48,3 +48,9 @@ func hundredsInWords(n int, afterThousands bool) string {
 	}
 	return strings.Join(parts, " ")
 }
+
+// romanNumeral formats a number from 1 to 399.
+func romanNumeral(n int) string {
+	ones := []string{"", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX"}
+	return strings.Repeat("C", n/100) + strings.NewReplacer("I", "X", "V", "L", "X", "C").Replace(ones[n/10%10]) + ones[n%10]
+}

@@ -23,15 +23,13 @@ func (s MeetingData) ForApproval(doc decree30.Document, history official.Documen
 	return doc
 }
 
-// ReplacementNote names the version that the newest one of history replaces. It is empty for a first version.
+// ReplacementNote names the version that the newest one of history replaces. It is empty if none was issued.
 func (s MeetingData) ReplacementNote(history official.Document) string {
 	title := history.Kind.TitleWithKey(history.Key)
 	old, ok := history.Predecessor()
 	switch {
-	case !ok:
+	case !ok || !old.WasIssued():
 		return ""
-	case !old.WasIssued():
-		return "(Thay thế bản đã duyệt " + datefmt.LongDate(old.Approved.At.In(s.Zone)) + ", chưa ban hành)"
 	case old.Number.Serial == 0:
 		return "(Thay thế " + title + " ban hành " + datefmt.LongDate(old.Issued.At.In(s.Zone)) + ")"
 	}

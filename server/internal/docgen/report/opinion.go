@@ -171,7 +171,11 @@ func (o WrittenOpinionReport) drawRemark(d *typeset.Doc, title, remark string) {
 func (o WrittenOpinionReport) drawSignature(d *typeset.Doc, who meeting.PersonID) {
 	at, given := o.Times[who]
 	if given {
-		d.Paragraph("Ý kiến được gửi qua hệ thống phòng họp lúc "+datefmt.LongTimeAndDate(at.In(o.Zone))+".", typeset.ParagraphStyle{Style: "I", Indent: 12.7})
+		how := "gửi qua"
+		if o.Voting.Entered.Has(who) {
+			how = "thư ký ghi vào"
+		}
+		d.Paragraph("Ý kiến được "+how+" hệ thống phòng họp lúc "+datefmt.LongTimeAndDate(at.In(o.Zone))+".", typeset.ParagraphStyle{Style: "I", Indent: 12.7})
 		at = at.In(o.Zone)
 	}
 	d.AddVerticalSpace(2)

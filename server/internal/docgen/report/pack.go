@@ -93,7 +93,11 @@ func (s MeetingData) PaperForms(w io.Writer, votes []PaperVote, at time.Time) er
 	s.drawCountSheet(d, votes)
 	for i, v := range votes {
 		d.NewPage()
-		start("PHIẾU BIỂU QUYẾT SỐ " + strconv.Itoa(i+1))
+		title := "PHIẾU BIỂU QUYẾT SỐ "
+		if v.Plan.Kind == meeting.Election {
+			title = "PHIẾU BẦU SỐ "
+		}
+		start(title + strconv.Itoa(i+1))
 		s.drawBallot(d, v)
 	}
 	return d.Write(w)
@@ -137,7 +141,7 @@ func (s MeetingData) drawCountSheet(d *typeset.Doc, votes []PaperVote) {
 			d.Text(fmt.Sprintf("Có %d người được biểu quyết. Nếu bỏ phiếu, cần in %[1]d bản.", v.Voters))
 		}
 		d.Text("Có mặt: " + blank + "   Phiếu phát ra: " + blank + "   Thu về: " + blank + "   Không hợp lệ: " + blank)
-		s.drawOptionTable(d, v.Plan.Poll, "Số phiếu")
+		s.drawOptionTable(d, v.Plan, "Số phiếu")
 	}
 	drawBlankSignatures(d)
 }
@@ -148,7 +152,7 @@ func (s MeetingData) drawBallot(d *typeset.Doc, v PaperVote) {
 	drawQuestion(d, v.Plan.Question)
 	instruction := map[poll.Method]string{poll.ChooseMany: fmt.Sprintf("Đánh dấu X vào nhiều nhất %d ô.", p.MaxChoices), poll.Grade: "Ở mỗi dòng, đánh dấu X vào một ô."}[p.Method]
 	d.Text("__" + cmp.Or(instruction, "Đánh dấu X vào một ô.") + "__")
-	s.drawOptionTable(d, p, "Đánh dấu")
+	s.drawOptionTable(d, v.Plan, "Đánh dấu")
 	if p.Mode == poll.Secret {
 		d.Text("**Phiếu kín: không ghi tên, không ký tên.**")
 		return
@@ -171,8 +175,8 @@ func drawQuestion(d *typeset.Doc, question string) {
 }
 
 // drawOptionTable prints a row for each option, with an empty cell for each grade, or else with one under emptyColumn.
-func (s MeetingData) drawOptionTable(d *typeset.Doc, p poll.Poll, emptyColumn string) {
-	columns := []typeset.Column{{Title: "Phương án", Width: 3}}
+func (s MeetingData) drawOptionTable(d *typeset.Doc, plan meeting.VotePlan, emptyColumn string) {
+	p, columns := plan.Poll, []typeset.Column{{Title: optionColumnTitle(plan, "Phương án"), Width: 3}}
 	for _, grade := range p.Grades {
 		columns = append(columns, typeset.Column{Title: typeset.Sanitize(grade.LabelPhrase().Render(s.Translate)), Width: 1.2})
 	}

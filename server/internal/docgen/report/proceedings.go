@@ -320,6 +320,9 @@ func (s MeetingData) voteCounts(v record.Vote) []string {
 	if r.Voters != r.Members && !v.Plan.InAdvance {
 		counts = append(counts, w.votersLabel()+" "+formatCount(r.Voters))
 	}
+	if r.IssuedBallots > 0 {
+		counts = append(counts, "số phiếu phát ra "+formatCount(r.IssuedBallots))
+	}
 	if v.Plan.Poll.Mode == poll.Secret && !v.Plan.InAdvance { // blank ballots are in no other figure
 		counts = append(counts, "số phiếu thu được "+formatCount(r.Cast+r.InvalidBallots))
 	}

@@ -157,6 +157,9 @@ func (v Vote) choiceText(who meeting.PersonID) string {
 	for _, p := range v.Voting.Plan.Poll.DescribeBallot(v.ballot(who)) {
 		parts = append(parts, v.translatePhrase(p))
 	}
+	if v.Voting.Entered.Has(who) {
+		return strings.Join(parts, "; ") + " (thư ký ghi)"
+	}
 	return strings.Join(parts, "; ")
 }
 

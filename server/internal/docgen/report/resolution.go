@@ -22,10 +22,7 @@ func (s MeetingData) Resolution(matter meeting.Matter) decree30.Document {
 	last, question := matter.Deciding[len(matter.Deciding)-1], trimQuestion(matter.Deciding[0].Plan.Question)
 	body := cmp.Or(s.Office.Org.Bodies[s.Meeting.Body].Name, s.issuerName(official.Resolution))
 	out := decree30.Document{Title: "Nghị quyết: " + question, Author: s.Room, Created: s.documentTime(), Head: decree30.Head{Draft: true},
-		Kind: "NGHỊ QUYẾT", Subject: []string{question}}
-	if len(matter.Winners) > 0 && matter.Kind == meeting.Election || len(last.Plan.Poll.Grades) > 0 {
-		out.Subject = []string{"Về việc xác nhận kết quả " + lowerFirst(question)}
-	}
+		Kind: "NGHỊ QUYẾT", Subject: []string{ResolutionSubject(matter)}}
 	add := func(id string, isCentered bool, runs ...decree30.Run) {
 		out.Body = append(out.Body, decree30.BlockGroup{ID: id, Blocks: []decree30.Block{decree30.Text{Center: isCentered, Runs: runs}}})
 	}
@@ -43,6 +40,15 @@ func (s MeetingData) Resolution(matter meeting.Matter) decree30.Document {
 	add("last", false, decree30.Run{Text: "Điều 2. ", Bold: true},
 		decree30.Run{Text: "Các cơ quan, đơn vị và cá nhân liên quan chịu trách nhiệm thi hành Nghị quyết này./."})
 	return s.issue(official.Resolution, out, time.Time{})
+}
+
+// ResolutionSubject returns the line under the heading of MeetingData.Resolution. The matter must need a resolution.
+func ResolutionSubject(matter meeting.Matter) string {
+	plan := matter.Deciding[0].Plan
+	if len(matter.Winners) > 0 && matter.Kind == meeting.Election || len(plan.Poll.Grades) > 0 {
+		return "Về việc xác nhận kết quả " + lowerFirst(trimQuestion(plan.Question))
+	}
+	return trimQuestion(plan.Question)
 }
 
 // resolutionGround says how and on which days the matter was decided.

@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"phonghop/server/internal/docgen/record"
@@ -58,7 +59,9 @@ func (s MeetingData) nameWithHonorific(p record.Person) string {
 	case form == meeting.Comrade && !p.IsGuest():
 		name = "đồng chí " + p.Name
 	case form == meeting.Deputy && p.Member:
-		name = "đại biểu " + p.Name
+		if name = "đại biểu " + p.Name; strings.EqualFold(p.FullPosition(), "đại biểu") {
+			return name
+		}
 	}
 	return withPosition(name, p.FullPosition())
 }

@@ -26,18 +26,20 @@ func (s MeetingData) VoteProtocol(item meeting.ItemID, vote meeting.VoteID) (dec
 	if !voting.HasResult() {
 		return decree30.Document{}, ErrNoResult
 	}
-	out := s.VoteDocuments(item, voting, voting.Result, voting.Digest).protocol()
+	documents := s.VoteDocuments(item, voting, voting.Result, voting.Digest)
+	out := documents.protocol()
 	out.Author = s.Room
 	s.Item = item
 	if voting.Cause == meeting.ClosedByManualTally {
-		out.Body = append(out.Body, tellerSignatures(recorded.VoteSettings[vote].Tellers)...)
+		out.Body = append(out.Body, documents.tellerSignatures(recorded.VoteSettings[vote].Tellers)...)
 	}
 	out.Left, out.Right = s.minutesSignatures(recorded.VoteSettings[vote].Secretary, recorded.VoteSettings[vote].Chair)
 	return s.issue(official.VoteProtocol, out, voting.Closed), nil
 }
 
-// tellerSignatures returns the table in which the tellers confirm figures that they counted by hand.
-func tellerSignatures(tellers []record.Person) []decree30.Block {
+// tellerSignatures returns the table in which the tellers confirm figures that they counted by hand. It repeats the
+// result, because it may begin a new page.
+func (v Vote) tellerSignatures(tellers []record.Person) []decree30.Block {
 	if len(tellers) == 0 {
 		return nil
 	}
@@ -46,14 +48,15 @@ func tellerSignatures(tellers []record.Person) []decree30.Block {
 	for n, p := range tellers {
 		table.Rows = append(table.Rows, []string{strconv.Itoa(n + 1), p.Name, ""})
 	}
-	return []decree30.Block{decree30.Heading{Text: "Xác nhận của Ban kiểm phiếu", Level: 2}, table}
+	return []decree30.Block{decree30.Heading{Text: "Xác nhận của Ban kiểm phiếu", Level: 2},
+		decree30.Paragraph("“" + trimQuestion(v.Voting.Plan.Question) + "”. " + v.resultSentence(v.Result) + ". Ban kiểm phiếu ký xác nhận:"), table}
 }
 
 // protocol returns the protocol without its letterhead and signatures.
 func (v Vote) protocol() decree30.Document {
-	title, evidence := "Biên bản kết quả biểu quyết", v.namedBallotBlocks()
+	title, evidence := v.Voting.ProtocolTitle(), v.namedBallotBlocks()
 	if v.Voting.Plan.Poll.Mode == poll.Secret {
-		title, evidence = "Biên bản kiểm phiếu", v.verificationBlocks()
+		evidence = v.verificationBlocks()
 	}
 	subject := []string{v.Voting.Plan.Question}
 	if n := v.Voting.EarlierRounds; n > 0 {
@@ -130,21 +133,26 @@ func (v Vote) joinNames(who []meeting.PersonID) string {
 	return strings.Join(names, ", ")
 }
 
+func optionColumnTitle(plan meeting.VotePlan, fallback string) string {
+	if plan.Kind == meeting.Election && plan.Poll.Method != poll.Approve {
+		return "Người ứng cử"
+	} else if len(plan.Poll.Grades) > 0 {
+		return gradedColumnTitle
+	}
+	return fallback
+}
+
 // resultBlocks returns the result table.
 func (v Vote) resultBlocks() []decree30.Block {
 	grades := v.Voting.Plan.Poll.Grades
-	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 13, Center: true}, {Title: "Nội dung", Width: 70}}}
-	if v.Voting.Plan.Kind == meeting.Election && v.Voting.Plan.Poll.Method != poll.Approve {
-		table.Columns[1].Title = "Người ứng cử"
-	} else if len(grades) > 0 {
-		table.Columns[1].Title = gradedColumnTitle
-	}
+	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 13, Center: true}, {Title: optionColumnTitle(v.Voting.Plan, "Nội dung"), Width: 70}}}
 	if len(grades) == 0 {
 		count := "Số phiếu"
 		if v.isShowOfHands() {
 			count = "Số người"
 		}
-		table.Columns = append(table.Columns, decree30.Column{Title: count, Width: 20, Center: true}, decree30.Column{Title: "Tỷ lệ", Width: 18, Center: true})
+		table.Columns = append(table.Columns, decree30.Column{Title: count, Width: 20, Center: true},
+			decree30.Column{Title: fmt.Sprint("Tỷ lệ trên ", cmp.Or(v.Result.Base, v.Result.Cast)), Width: 18, Center: true})
 	}
 	for _, g := range grades {
 		table.Columns = append(table.Columns, decree30.Column{Title: v.translatePhrase(g.LabelPhrase()), Width: 24, Center: true})

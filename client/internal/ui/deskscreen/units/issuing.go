@@ -124,6 +124,11 @@ func (up *Pages) OpenSetup() {
 			return dropdown.Option{Label: i18n.T("setup.level." + string(l))}
 		})
 	place := f.AddInput(i18n.T("setup.place"), i18n.T("setup.place_hint"), "", true, roster.MaxName)
+	place.Field.OnChanged = func(string) {
+		if at := slices.IndexFunc(official.Levels(), func(l official.Level) bool { return withoutLevel(place.Value(), l) != place.Value() }); at >= 0 {
+			level.Field.SetSelected(at)
+		}
+	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("setup.help"), widget.StyleSecondary), level.Field, place.Field}
 	var signers []*deskui.PersonDropDown
 	for _, signer := range setupSigners {
@@ -267,7 +272,7 @@ func (p *page) useForOtherMeetings(id org.BodyID) {
 
 func (up *Pages) editDefault(room roster.State, b org.Body, kind official.Kind) {
 	f := form.New(up.host, "issuing", string(b.ID), string(kind))
-	editor := issuingform.New(f, room, b.Documents[org.DocumentKind(kind)])
+	editor := issuingform.New(f, room, kind, b.Documents[org.DocumentKind(kind)])
 	f.Save = func() error {
 		up.service.ChangeOrg(up.changeBody(b.ID, func(b *org.Body) {
 			documents := map[org.DocumentKind]org.Issuing{}

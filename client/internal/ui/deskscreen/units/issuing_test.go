@@ -116,3 +116,30 @@ func TestSetupSuggestsASignerOnlyIfOnePersonHasTheTitle(t *testing.T) {
 		}
 	}
 }
+
+func TestSymbolAndCapacityFollowTheIssuer(t *testing.T) {
+	f, office := desktest.FakeWithUnits(), office
+	structure := &f.Units.Room.Org
+	office.HeadOfOffice = "hanh"
+	*structure = org.Apply(*structure, office.Propose(*structure))
+	run(t, f, func(b harness) {
+		b.UI.Issuing().Push(b.Host, "")
+		desktest.FindAll[*table.Table](b.Canvas)[0].OnActivated("opinions committee")
+		b.OpenDropDown(i18n.T("issuer.issuer"))
+		b.PickOption("UBND xã Tân Minh")
+		b.PressButton(i18n.T("common.save"))
+		if got := f.OrgChanges[0].Bodies[0].Documents["opinions"]; got.Symbol != "BC-UBND" || got.Capacity[0].String() != "TL. CHỦ TỊCH" {
+			t.Errorf("saved %+v", got)
+		}
+	})
+}
+
+func TestSetupTakesTheLevelFromTheName(t *testing.T) {
+	run(t, desktest.FakeWithUnits(), func(b harness) {
+		b.UI.OpenSetup()
+		b.TextFieldAt(0).SetText("phường An Hòa")
+		b.PressButton(i18n.T("setup.propose"))
+		b.PressButton(i18n.T("setup.confirm"))
+		answer(b, official.Office{Level: official.Ward, Place: "An Hòa"}.Propose(b.Fake.Units.Room.Org), nil)
+	})
+}

@@ -51,6 +51,15 @@ func NewDraft(store DraftStore, name string, fields ...*input.TextField) *Draft 
 	return t
 }
 
+// DraftText returns the saved text of a draft's first field, or "" if there is no draft.
+func DraftText(store DraftStore, name string) string {
+	var saved []draftField
+	if json.Unmarshal([]byte(store.LoadDraft(name)), &saved) != nil || len(saved) == 0 {
+		return ""
+	}
+	return saved[0].Text
+}
+
 // Prefill puts an initial text into the draft's only field if that field is empty. After a restart, the user's draft is
 // restored even if the initial text has changed.
 func (t *Draft) Prefill(text string) {

@@ -102,7 +102,7 @@ func buildOptionCountLines(result votes.VoteResult, largeText bool) []fyne.Canva
 		head = append(head, widget.NewText(strconv.Itoa(o.VoteCount), figure))
 		lines = append(lines, widget.Column(4, widget.Row(10, stretch, head...), bar))
 	}
-	turnout := widget.NewText(i18n.T("vote.turnout", result.BallotCount, result.VoterCount), widget.StyleSecondary)
+	turnout := widget.NewText(i18n.T("vote.turnout", result.BallotCount+result.InvalidCount, result.VoterCount), widget.StyleSecondary)
 	return []fyne.CanvasObject{widget.Column(12, append(lines, turnout)...)}
 }
 
