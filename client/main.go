@@ -55,6 +55,7 @@ func programName() string {
 }
 
 func main() {
+	go osfile.ExpirePrintFiles()
 	settings, err := loadSettings()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "phonghop:", err)
@@ -116,7 +117,6 @@ func run(settings settings) {
 	window.SetMaster()
 	var ui shellMessages
 	files := filepicker.FileDialogs{Window: window, Messages: &ui, PDFEngine: pdfEngine}
-	go osfile.ExpirePrintFiles()
 	defer osfile.RemovePrintFiles()
 	screens := app.New(app.ServicesFromController(ctrl), window, shell.Options{
 		Preferences:            settings.preferences(a.Preferences()),

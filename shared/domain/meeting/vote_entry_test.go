@@ -61,4 +61,8 @@ func TestPaperBallotsAreCountedInABreakAfterAVoterHasLeft(t *testing.T) {
 	if v := w.voteByID(secretVoteID); !slices.Equal(v.Roll.Absent, []meeting.PersonID{viceChair}) || !v.Opened.Equal(v.Posed) {
 		t.Errorf("absent %v, posed %v, opened %v", v.Roll.Absent, v.Posed, v.Opened)
 	}
+	w.mustDo(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: secretVoteID, Tally: poll.ManualTally{Counts: []int{1, 0, 0}, Cast: 1, Chairman: -1}})
+	if absent := w.voteByID(secretVoteID).Roll.Absent; len(absent) != 2 {
+		t.Errorf("with one ballot, the absent are %v", absent)
+	}
 }

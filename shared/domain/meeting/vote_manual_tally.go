@@ -64,7 +64,11 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 		}
 	}
 	v = d.updateVoteRule(c.Item, v)
-	roll := d.state.RollForManualTally(c.Item, v)
+	roll := d.state.rollOfThosePresent(c.Item, v)
+	countsLeavers := max(c.Tally.Cast, c.Tally.Issued) > roll.CountVotersPresent() // only the ballots show that they took part
+	if countsLeavers {
+		roll = d.state.RollForManualTally(c.Item, v)
+	}
 	if len(roll.Voters) == 0 {
 		return newRefusal(NotFound, "voters")
 	}
@@ -75,8 +79,7 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	if sealed := d.state.Sealed[c.Item].Votes[c.Vote]; again && sealed.Counted && sealed.Result.Equal(result) {
 		return nil
 	}
-	d.emit(c.Item, VoteOpened{Vote: c.Vote, Roll: roll, About: d.resolveDocumentVersion(c.Item, v.Plan.About),
-		SincePosed: len(d.state.leftDuringPaperVote(v)) > 0})
+	d.emit(c.Item, VoteOpened{Vote: c.Vote, Roll: roll, About: d.resolveDocumentVersion(c.Item, v.Plan.About), SincePosed: countsLeavers})
 	d.emit(c.Item, VoteClosed{c.Vote, ClosedByManualTally})
 	v.Roll = roll
 	d.emitVoteResult(c.Item, v, VoteCounted{Vote: c.Vote, Result: result})
@@ -124,10 +127,14 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 	return nil
 }
 
-// RollForManualTally returns the roll against which counts are checked if they are entered or corrected now. The first
+// RollForManualTally returns the widest roll against which counts are checked if they are entered or corrected now. The first
 // entry fixes the base, and the announcement fixes who was present.
 func (s State) RollForManualTally(item ItemID, v Voting) poll.VoterRoll {
 	s.Attendance = s.Attendance.WithEntry(attendance.PresenceChange{As: attendance.Present}, s.leftDuringPaperVote(v)...)
+	return s.rollOfThosePresent(item, v)
+}
+
+func (s State) rollOfThosePresent(item ItemID, v Voting) poll.VoterRoll {
 	switch v.State {
 	case Announced:
 		return v.Roll
@@ -138,7 +145,7 @@ func (s State) RollForManualTally(item ItemID, v Voting) poll.VoterRoll {
 }
 
 // leftDuringPaperVote returns who has left since a secret vote's question was displayed in this sitting. Their ballots may
-// be in the box, so they count as present.
+// be in the box.
 func (s State) leftDuringPaperVote(v Voting) (out []PersonID) {
 	if v.Plan.Poll.Mode != poll.Secret || len(s.Sittings) == 0 || !s.Sittings[len(s.Sittings)-1].includes(v.Posed) {
 		return nil

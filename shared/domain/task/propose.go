@@ -255,12 +255,11 @@ func (t Task) IsStatedIn(conclusion string) bool {
 	return strings.Contains(strings.Join(strings.Fields(conclusion), " "), strings.TrimRight(strings.Join(strings.Fields(t.Description), " "), ".;"))
 }
 
-// DueIn returns the deadline in the sentence of a conclusion that states the task, or "". today is as in ProposeFromConclusion.
+// DueIn returns the deadline in the only sentence of a conclusion that states the task, or "". today is as in ProposeFromConclusion.
 func (t Task) DueIn(conclusion, today string) string {
-	for _, sentence := range splitSentences(conclusion) {
-		if t.IsStatedIn(sentence) {
-			return parseDueDate(sentence, today)
-		}
+	found := slices.DeleteFunc(splitSentences(conclusion), func(sentence string) bool { return !t.IsStatedIn(sentence) })
+	if len(found) != 1 {
+		return ""
 	}
-	return ""
+	return parseDueDate(found[0], today)
 }

@@ -236,15 +236,15 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 		out.OpenConclusions, out.LacksQuorumAtOpening = openConclusions(c, ref), reachedQuorumLate(c.State, ref)
 	}
 	out.fillWarnings(c, v)
-	out.SignerRole, out.usesPaper = out.signerRole(v), slices.ContainsFunc(c.State.Official, hasScan) || needsTellersSignatures(c.State, ref)
+	out.SignerRole, out.usesPaper = out.signerRole(v), usesPaper(c.State, ref)
 	out.MainActions, out.OtherActions = out.actions(c.State.AcceptsOfficialSubmission(ref))
 	return out
 }
 
-func needsTellersSignatures(s meeting.State, ref meeting.OfficialRef) bool {
+func usesPaper(s meeting.State, ref meeting.OfficialRef) bool {
 	item, id, _ := ref.Vote()
 	v, _ := s.Contents[item].FindVote(id)
-	return ref.Type == official.VoteProtocol && v.Cause == meeting.ClosedByManualTally && len(v.Tellers) > 0
+	return slices.ContainsFunc(s.Official, hasScan) || ref.Type == official.VoteProtocol && v.Cause == meeting.ClosedByManualTally && len(v.Tellers) > 0
 }
 
 func hasScan(d official.Document) bool { return d.Latest().Scan.Hash != "" }

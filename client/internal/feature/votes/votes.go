@@ -95,9 +95,7 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 		Choices: c.buildChoices(p.Options), Grades: c.buildChoices(p.Grades), MaxSelectedOptions: p.MaxChoices, AllowsRemarks: p.AllowRemarks, Threshold: v.Plan.DescribeRequiredVotes(c.voterRollOf(item, v)), State: v.State,
 		VotedCount: c.Voted(item, v).Len(), VoterCount: len(v.Roll.Voters), ReminderCount: v.Reminded, CancelReason: v.Reason, BallotListCheck: rec.PublishedListCheck, IsWrittenOpinion: v.Plan.InAdvance, Deadline: v.Deadline}
 	out.EarlierRounds = v.EarlierRounds
-	out.HasLaterVote = v.Order > 0 && slices.ContainsFunc(c.State.Contents[item].Votes, func(other meeting.Voting) bool {
-		return other.State == meeting.QuestionDisplayed || other.Order > v.Order && !other.Plan.InAdvance
-	})
+	out.HasLaterVote = c.hasLaterVote(item, v)
 	out.ItemHasDocuments = len(out.Item.Documents) > 0
 	out.Item.UsedTime, out.Item.ExceedsPlannedTime, out.Item.Documents, out.Item.Votes = 0, false, nil, nil
 	out.HasDeadline, out.ClosesAt = c.closingTime(v)
@@ -120,6 +118,12 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 		out.Result = &r
 	}
 	return out
+}
+
+func (c meetingContext) hasLaterVote(item meeting.ItemID, v meeting.Voting) bool {
+	return v.Order > 0 && slices.ContainsFunc(c.State.Contents[item].Votes, func(other meeting.Voting) bool {
+		return other.State == meeting.QuestionDisplayed || other.Order > v.Order && !other.Plan.InAdvance
+	})
 }
 
 // fillBallotState sets the status of the user's ballot.

@@ -89,7 +89,9 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 	corrections := b.sittings[e.sitting-1].corrections
 	out.CountsStandIns = len(v.Roll.StandIns) > 0
 	for _, who := range v.Roll.Present() {
-		if c := corrections[who]; !attended[who] || c.at.After(v.Closed) && !c.wasInRoom(v.Closed) && !v.Voted.Has(who) {
+		c := corrections[who]
+		tookPart := v.Voted.Has(who) || c.wasInRoom(v.Closed) || v.Cause == meeting.ClosedByManualTally && c.wasInRoom(v.Opened)
+		if !attended[who] || c.at.After(v.Closed) && !tookPart {
 			out.FoundAbsent = append(out.FoundAbsent, people[who])
 		}
 	}
