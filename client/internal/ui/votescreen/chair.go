@@ -357,7 +357,7 @@ func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObje
 			return []fyne.CanvasObject{widget.NewCard(data, voteFor)}
 		}}
 	}
-	if rows = append(rows, c.enteredBallotRows(vote)...); c.showsTables() {
+	if rows = slices.Concat(rows, c.enteredBallotRows(vote)); c.showsTables() {
 		rows = c.notVotedList.KeepRows(rows, func(id string) table.Cell {
 			if slices.ContainsFunc(vote.Electors, func(e votes.VoterRow) bool { return e.Voted && string(e.ID) == id }) {
 				return table.Cell{Text: i18n.T("vote.desk.voted"), Color: theme.PositiveColor}
