@@ -33,7 +33,7 @@ func (a *Area) NotifyUpdates() {
 	}
 }
 
-// lastStepText says what happened last, and names the assignee if they did it.
+// lastStepText returns the label of the latest history step, with the name of the assignee if they are its author.
 func lastStepText(t task.Task) string {
 	var step task.HistoryStep
 	if n := len(t.Steps); n > 0 {

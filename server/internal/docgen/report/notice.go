@@ -149,8 +149,8 @@ func (s MeetingData) taskBlocks(item meeting.ItemID, conclusion string) (out []d
 	return out
 }
 
-// taskDetails returns the sentences about the task's people and deadline, where its description does not state them. What
-// has changed since the assignment is marked, because the notice otherwise reports what was said at the meeting.
+// taskDetails returns the sentences about the task's people and deadline, where its description does not state them. It
+// marks values that changed after the assignment, because readers take the notice as the decision of the meeting.
 func taskDetails(t task.Task) (out string) {
 	adjusted := map[bool]string{true: " (đã điều chỉnh sau khi giao)"}
 	if wasReassigned := len(t.FormerAssignees) > 0; wasReassigned || !t.DescriptionNamesParties() {
