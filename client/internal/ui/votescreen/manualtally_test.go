@@ -143,7 +143,7 @@ func TestManualTallyAsksForChairmanVoteOnTie(t *testing.T) {
 func TestManualTallyOmitsChairmanVoteIfNotTied(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: showOfHandsTally()}
 	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-	chair.openTallyForm(manualTallyRow().VoteRef)
+	chair.OpenTallyForm(manualTallyRow().VoteRef)
 	fillFields(canvas, "8", "8", "1")
 	tapButton(t, canvas, "vote.option.approve")
 	fillFields(canvas, "9", "7")
@@ -156,7 +156,7 @@ func TestManualTallyRemembersChairmanVote(t *testing.T) {
 	view.CurrentTally = &poll.ManualTally{Counts: []int{8, 8, 1}, Cast: 17, Chairman: 1}
 	o := &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: view}
 	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-	chair.openTallyForm(manualTallyRow().VoteRef)
+	chair.OpenTallyForm(manualTallyRow().VoteRef)
 	fillFields(canvas, "9", "7", "1")
 	fillFields(canvas, "7", "7", "3")
 	tapButton(t, canvas, "common.save")
@@ -185,14 +185,14 @@ func TestCorrectionNeedsAReason(t *testing.T) {
 func TestRefusedTallyKeepsInput(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: showOfHandsTally(), err: device.NewError("in_use")}
 	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-	chair.openTallyForm(manualTallyRow().VoteRef)
+	chair.OpenTallyForm(manualTallyRow().VoteRef)
 	fillFields(canvas, "12", "3", "2")
 	tapButton(t, canvas, "common.save")
 	if findAll[*input.TextField](canvas)[0].Text() != "12" {
 		t.Error("what was filled in is gone")
 	}
 	o.manualTally = votes.ManualTallyView{} // the vote has been opened in the meantime
-	chair.openTallyForm(manualTallyRow().VoteRef)
+	chair.OpenTallyForm(manualTallyRow().VoteRef)
 	if chair.lastErr == nil {
 		t.Error("nothing says why there is no form")
 	}
@@ -224,7 +224,7 @@ func TestManualTallyScreenshots(t *testing.T) {
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			chair, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: p.view}, o, size, nil)
-			chair.openTallyForm(manualTallyRow().VoteRef)
+			chair.OpenTallyForm(manualTallyRow().VoteRef)
 			fillFields(canvas, p.texts...)
 			if p.then != "" {
 				tapButton(t, canvas, p.then)

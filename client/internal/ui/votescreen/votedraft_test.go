@@ -57,7 +57,7 @@ func TestReasonAndTallyDraftsSurviveRestart(t *testing.T) {
 	}
 	count := func() fyne.Canvas {
 		ch, c := showChairPanel(t, o, lightTheme, tabletSize, nil)
-		ch.openTallyForm(o.view.Votes[0].VoteRef)
+		ch.OpenTallyForm(o.view.Votes[0].VoteRef)
 		return c
 	}
 	fillFields(count(), "11", "4", "2")

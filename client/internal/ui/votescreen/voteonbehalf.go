@@ -3,6 +3,8 @@ package votescreen
 import (
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -11,6 +13,8 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen/namelist"
 	"phonghop/client/internal/ui/votescreen/resultview"
+	"phonghop/client/internal/ui/votescreen/tallyform"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
 
@@ -65,4 +69,15 @@ func (c *ChairPanel) enteredBallotRows(vote votes.VoteRow) (rows []namelist.Row)
 			}})
 	}
 	return rows
+}
+
+// OpenTallyForm opens the form for a vote's manual count.
+func (c *ChairPanel) OpenTallyForm(vote agenda.VoteRef) {
+	view, ok := c.actions.ManualTally(vote)
+	if !ok {
+		c.showCommandResult(device.NewError(meeting.BadState))
+		return
+	}
+	tallyform.Open(tallyform.Host{Stack: c.stack, IsPanel: c.isAtDesk, Commands: c.commands, Drafts: c.draftStore,
+		DraftKey: "figures/" + opinionDraftStorageKey(vote), OnSaved: func() { c.showCommandResult(nil) }}, view)
 }

@@ -1,4 +1,4 @@
-package votescreen
+package tallyform
 
 import (
 	"fyne.io/fyne/v2"
@@ -18,7 +18,7 @@ type gradeCountFields struct {
 }
 
 // createGradeFields creates the fields of a graded vote.
-func (f *manualTallyForm) createGradeFields(previous poll.ManualTally) {
+func (f *form) createGradeFields(previous poll.ManualTally) {
 	for i := range f.view.Choices {
 		row := gradeCountFields{sumText: widget.NewText("", widget.StyleSecondary)}
 		for g, grade := range f.view.Grades {
@@ -26,16 +26,16 @@ func (f *manualTallyForm) createGradeFields(previous poll.ManualTally) {
 			if i < len(previous.Grades) && g < len(previous.Grades[i]) {
 				n = previous.Grades[i][g]
 			}
-			row.fields = append(row.fields, f.newCountField(translatePhrase(grade.Label), n))
+			row.fields = append(row.fields, f.newCountField(grade.Label.Render(i18n.T), n))
 		}
 		f.grades = append(f.grades, row)
 	}
 }
 
 // layOutGradeFields lays out each person's fields under their name.
-func (f *manualTallyForm) layOutGradeFields() (out []fyne.CanvasObject) {
+func (f *form) layOutGradeFields() (out []fyne.CanvasObject) {
 	for i, choice := range f.view.Choices {
-		head := []fyne.CanvasObject{widget.NewText(translatePhrase(choice.Label), widget.StyleCardTitle)}
+		head := []fyne.CanvasObject{widget.NewText(choice.Label.Render(i18n.T), widget.StyleCardTitle)}
 		if choice.Position != "" {
 			head = append(head, widget.NewText(choice.Position, widget.StyleSecondary))
 		}
@@ -49,7 +49,7 @@ func (f *manualTallyForm) layOutGradeFields() (out []fyne.CanvasObject) {
 }
 
 // updateGradeSums updates the sum of each person's grades.
-func (f *manualTallyForm) updateGradeSums() {
+func (f *form) updateGradeSums() {
 	cast, ok := parseCount(f.ballotsCastField)
 	if !ok || cast > poll.MaxMembers {
 		cast = 0
@@ -66,7 +66,7 @@ func (f *manualTallyForm) updateGradeSums() {
 }
 
 // readGrades reads the grade counts. A person's total must not exceed the number of ballots.
-func (f *manualTallyForm) readGrades(out poll.ManualTally) (poll.ManualTally, *input.TextField) {
+func (f *form) readGrades(out poll.ManualTally) (poll.ManualTally, *input.TextField) {
 	valid := out.Cast - out.Invalid
 	for _, row := range f.grades {
 		counts, sum := make([]int, len(row.fields)), 0

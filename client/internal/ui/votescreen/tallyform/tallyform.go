@@ -1,4 +1,5 @@
-package votescreen
+// Package tallyform is the form for the counts of a show of hands or of paper ballots.
+package tallyform
 
 import (
 	"slices"
@@ -8,7 +9,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -20,10 +20,21 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// manualTallyForm is the form for a manual count of hands or paper ballots. It checks the counts against the
-// attendance before sending them.
-type manualTallyForm struct {
-	chairPanel             *ChairPanel
+// Host is what the form needs from the screen that opens it.
+type Host struct {
+	Stack    *pane.Stack
+	IsPanel  bool // see pane.Page
+	Commands device.Submitter
+	// Drafts keeps the unsent counts under DraftKey.
+	Drafts   pane.DraftStore
+	DraftKey string
+	// OnSaved is called after the counts were submitted and the form has closed.
+	OnSaved func()
+}
+
+// form checks the counts against the attendance before sending them.
+type form struct {
+	host                   Host
 	view                   votes.ManualTallyView
 	countFields            []*input.TextField
 	grades                 []gradeCountFields // replaces counts for the method Grade
@@ -40,14 +51,9 @@ type manualTallyForm struct {
 	draft                  *pane.Draft
 }
 
-// openTallyForm opens the manual tally form of a vote.
-func (c *ChairPanel) openTallyForm(vote agenda.VoteRef) {
-	view, ok := c.actions.ManualTally(vote)
-	if !ok {
-		c.showCommandResult(device.NewError("bad_state"))
-		return
-	}
-	f := &manualTallyForm{chairPanel: c, view: view, chairmanVoteComponent: pane.NewComponent(), errorBanner: pane.NewComponent(), optionChosenByChairman: -1, sumText: widget.NewText("", widget.StyleStrong)}
+// Open pushes the form on the host's stack. It must be called on the main goroutine.
+func Open(host Host, view votes.ManualTallyView) {
+	f := &form{host: host, view: view, chairmanVoteComponent: pane.NewComponent(), errorBanner: pane.NewComponent(), optionChosenByChairman: -1, sumText: widget.NewText("", widget.StyleStrong)}
 	if view.CurrentTally != nil {
 		f.optionChosenByChairman = view.CurrentTally.Chairman
 	}
@@ -77,17 +83,17 @@ func (c *ChairPanel) openTallyForm(vote agenda.VoteRef) {
 	}
 	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { f.draft.Discard(); f.closeForm() }), widget.NewButton(i18n.T(yes), widget.ButtonFilled, f.save))
 	f.page = pane.FormLayout(i18n.T(title), f.closeForm, widget.Column(theme.Gap, f.errorBanner.Object(), buttons), objects...)
-	f.draft = pane.NewDraft(c.draftStore, "figures/"+opinionDraftStorageKey(vote), f.allFields()...)
+	f.draft = pane.NewDraft(host.Drafts, host.DraftKey, f.allFields()...)
 	f.onChanged()
-	page := pane.Page{Object: f.page, OnBack: f.closeForm, IsPanel: c.isAtDesk}
+	page := pane.Page{Object: f.page, OnBack: f.closeForm, IsPanel: host.IsPanel}
 	if !render.IsPhoneOrTablet() {
 		page.InitialFocus = f.firstField().Focusable()
 	}
-	c.stack.Push(page)
+	host.Stack.Push(page)
 }
 
 // ballotFields returns the fields that count whole paper ballots.
-func (f *manualTallyForm) ballotFields() []fyne.CanvasObject {
+func (f *form) ballotFields() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{f.ballotsCastField, f.invalidField}
 	if f.issuedField != nil {
 		out = append(out, f.issuedField)
@@ -95,7 +101,7 @@ func (f *manualTallyForm) ballotFields() []fyne.CanvasObject {
 	return out
 }
 
-func (f *manualTallyForm) allFields() (out []*input.TextField) {
+func (f *form) allFields() (out []*input.TextField) {
 	out = append(out, f.countFields...)
 	for _, row := range f.grades {
 		out = append(out, row.fields...)
@@ -109,7 +115,7 @@ func (f *manualTallyForm) allFields() (out []*input.TextField) {
 }
 
 // firstField returns the field that gets the initial focus.
-func (f *manualTallyForm) firstField() *input.TextField {
+func (f *form) firstField() *input.TextField {
 	if f.view.Method == poll.Grade {
 		return f.ballotsCastField
 	}
@@ -117,7 +123,7 @@ func (f *manualTallyForm) firstField() *input.TextField {
 }
 
 // newCountField creates a count field, prefilled if there is an earlier tally.
-func (f *manualTallyForm) newCountField(label string, number int) *input.TextField {
+func (f *form) newCountField(label string, number int) *input.TextField {
 	field := input.NewTextField(label, "")
 	if f.view.CurrentTally != nil {
 		field.SetText(strconv.Itoa(number))
@@ -130,7 +136,7 @@ func (f *manualTallyForm) newCountField(label string, number int) *input.TextFie
 
 // createFields creates the fields with the current counts. For paper ballots it adds a field for the total, because
 // some ballots may be blank or invalid.
-func (f *manualTallyForm) createFields() {
+func (f *form) createFields() {
 	before := poll.ManualTally{Counts: make([]int, len(f.view.Choices))}
 	if b := f.view.CurrentTally; b != nil && (f.view.Method == poll.Grade || len(b.Counts) == len(f.view.Choices)) {
 		before = *b
@@ -139,7 +145,7 @@ func (f *manualTallyForm) createFields() {
 		f.createGradeFields(before)
 	} else {
 		for i, choice := range f.view.Choices {
-			f.countFields = append(f.countFields, f.newCountField(translatePhrase(choice.Label), before.Counts[i]))
+			f.countFields = append(f.countFields, f.newCountField(choice.Label.Render(i18n.T), before.Counts[i]))
 		}
 	}
 	if f.view.Method != poll.Approve || f.view.Mode == poll.Secret {
@@ -159,7 +165,7 @@ func (f *manualTallyForm) createFields() {
 	}
 }
 
-func (f *manualTallyForm) closeForm() { f.chairPanel.stack.Back() }
+func (f *form) closeForm() { f.host.Stack.Back() }
 
 // parseCount returns the number in a field. ok is false unless it is a non-negative integer.
 func parseCount(field *input.TextField) (n int, ok bool) {
@@ -168,7 +174,7 @@ func parseCount(field *input.TextField) (n int, ok bool) {
 	return n, err == nil && n >= 0 && !strings.HasPrefix(text, "+")
 }
 
-func (f *manualTallyForm) enteredSum() (sum int) {
+func (f *form) enteredSum() (sum int) {
 	for _, field := range f.countFields {
 		if n, ok := parseCount(field); ok && n <= poll.MaxMembers {
 			sum += n
@@ -178,12 +184,12 @@ func (f *manualTallyForm) enteredSum() (sum int) {
 }
 
 // isImpliedZero reports whether a field is empty in a show of hands whose other fields account for everybody present.
-func (f *manualTallyForm) isImpliedZero(field *input.TextField) bool {
+func (f *form) isImpliedZero(field *input.TextField) bool {
 	return field.Text() == "" && f.ballotsCastField == nil && f.enteredSum() == f.view.PresentCount
 }
 
 // onChanged updates the sum, and asks for the Chairman's vote if it breaks a tie.
-func (f *manualTallyForm) onChanged() {
+func (f *form) onChanged() {
 	if f.ballotsCastField != nil {
 		f.updateGradeSums()
 	}
@@ -208,27 +214,28 @@ func (f *manualTallyForm) onChanged() {
 }
 
 // buildChairmanVoteChoice builds the radio group for entering how the Chairman voted.
-func (f *manualTallyForm) buildChairmanVoteChoice() fyne.CanvasObject {
+func (f *form) buildChairmanVoteChoice() fyne.CanvasObject {
 	labels := make([]string, 0, len(f.view.Choices)+1)
 	for _, choice := range f.view.Choices {
-		labels = append(labels, translatePhrase(choice.Label))
+		labels = append(labels, choice.Label.Render(i18n.T))
 	}
 	labels = append(labels, i18n.T("vote.figures.chairman_unknown"))
 	chosen := f.optionChosenByChairman
 	if chosen < 0 {
 		chosen = len(labels) - 1
 	}
-	return labelledChoice(i18n.T("vote.figures.chairman"), labels, chosen, func(i int) {
+	choice := input.NewChoice(labels, chosen, func(i int) {
 		f.optionChosenByChairman = i
 		if i == len(f.view.Choices) {
 			f.optionChosenByChairman = -1
 		}
 		f.onChanged()
 	})
+	return widget.Column(4, widget.NewText(i18n.T("vote.figures.chairman"), widget.StyleSecondary), choice)
 }
 
 // readBallots reads the fields of ballotFields, if the form has them. It returns the first invalid one, with its error set.
-func (f *manualTallyForm) readBallots(out *poll.ManualTally) (invalidField *input.TextField) {
+func (f *form) readBallots(out *poll.ManualTally) (invalidField *input.TextField) {
 	if f.ballotsCastField == nil {
 		return nil
 	}
@@ -253,7 +260,7 @@ func (f *manualTallyForm) readBallots(out *poll.ManualTally) (invalidField *inpu
 }
 
 // readTally returns the counts, or the first invalid field with its error message set.
-func (f *manualTallyForm) readTally() (out poll.ManualTally, invalidField *input.TextField) {
+func (f *form) readTally() (out poll.ManualTally, invalidField *input.TextField) {
 	out = poll.ManualTally{Counts: []int{}, Chairman: -1}
 	if f.needsChairmanVote { // the choice is remembered, but sent only if it breaks a tie
 		out.Chairman = f.optionChosenByChairman
@@ -298,7 +305,7 @@ func (f *manualTallyForm) readTally() (out poll.ManualTally, invalidField *input
 }
 
 // save validates and sends the counts.
-func (f *manualTallyForm) save() {
+func (f *form) save() {
 	figures, wrong := f.readTally()
 	reason := ""
 	if wrong == nil && f.reasonField != nil {
@@ -314,9 +321,9 @@ func (f *manualTallyForm) save() {
 	}
 	var err error
 	if f.view.IsCorrection {
-		err = f.chairPanel.commands.Submit(f.view.Meeting, meeting.CorrectManualTally{Item: f.view.Item, Vote: f.view.Vote, Tally: figures, Reason: reason})
+		err = f.host.Commands.Submit(f.view.Meeting, meeting.CorrectManualTally{Item: f.view.Item, Vote: f.view.Vote, Tally: figures, Reason: reason})
 	} else {
-		err = f.chairPanel.commands.Submit(f.view.Meeting, meeting.EnterManualTally{Item: f.view.Item, Vote: f.view.Vote, Tally: figures})
+		err = f.host.Commands.Submit(f.view.Meeting, meeting.EnterManualTally{Item: f.view.Item, Vote: f.view.Vote, Tally: figures})
 	}
 	if err != nil {
 		f.errorBanner.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil) })
@@ -325,5 +332,5 @@ func (f *manualTallyForm) save() {
 	}
 	f.draft.Discard()
 	f.closeForm()
-	f.chairPanel.showCommandResult(nil)
+	f.host.OnSaved()
 }
