@@ -109,9 +109,10 @@ func (u penUser) checkUndoReturnsToItsPage() {
 
 // The hand touches the page with a small part first. The finger must not be taken for the second one of a pinch.
 func (u penUser) checkFingerTapsBesideAHandThatGrew() {
-	redo := u.waitForControl(button("ink.redo"))
+	page, redo := u.waitForPage(u.pages, 3), u.waitForControl(button("ink.redo"))
 	time.Sleep(500 * time.Millisecond) // a touch just after the pen is a palm at once
-	hand := &input.TouchPoint{X: 200, Y: 620, ID: new(0.0), RadiusX: new(10.0), RadiusY: new(10.0)}
+	// In the margin, because on a busy machine the first touch lasts long enough to select a word, which moves the toast.
+	hand := &input.TouchPoint{X: page.x + page.w/25, Y: 620, ID: new(0.0), RadiusX: new(10.0), RadiusY: new(10.0)}
 	finger := &input.TouchPoint{X: redo.x + redo.w/2, Y: redo.y + redo.h/2, ID: new(1.0), RadiusX: new(10.0), RadiusY: new(10.0)}
 	touch := func(kind input.DispatchTouchEventType, points ...*input.TouchPoint) {
 		callCDP(u.browserTab, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: kind, TouchPoints: points})
