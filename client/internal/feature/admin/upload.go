@@ -1,12 +1,14 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"path"
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"github.com/google/uuid"
 
@@ -14,6 +16,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 // ConvertibleExtensions lists the file types that the server converts to PDF: office files, photos and scans.
@@ -30,7 +33,8 @@ type File struct {
 	Name string
 	// FolderInArchive is the file's directory in its archive, e.g. "3. Dự toán/Phụ lục".
 	FolderInArchive string
-	// Title and Kind describe the new document. An empty Title is derived from Name.
+	// Title and Kind describe the new document. An empty Title is derived from Name. The letterhead
+	// replaces a title without diacritics.
 	Title, Kind string
 	// Handling makes the new document confidential.
 	Handling meeting.Handling
@@ -295,12 +299,29 @@ func (svc *MeetingService) attachUploadedFile(login *device.Login, u *uploadJob,
 		return svc.device.Submit(u.meetingID, meeting.ReplaceDocument{Item: u.Item, Document: u.document, Hash: response.Hash, Name: response.Name,
 			Pages: response.Pages, Bytes: response.Bytes})
 	}
-	title := u.file.Title
-	if title == "" {
-		title = titleFromFileName(response.Name)
-	}
-	return svc.device.Submit(u.meetingID, meeting.AttachDocument{Item: u.Item, Document: u.document, Title: title, Type: u.file.Kind, Handling: u.file.Handling, Hash: response.Hash,
+	title, kind := u.file.titleAndKind(response)
+	return svc.device.Submit(u.meetingID, meeting.AttachDocument{Item: u.Item, Document: u.document, Title: title, Type: kind, Handling: u.file.Handling, Hash: response.Hash,
 		Name: response.Name, Pages: response.Pages, Bytes: response.Bytes})
+}
+
+// titleAndKind prefers the letterhead to a title without diacritics, such as "to-trinh_v2", because official documents
+// print the title. A confidential document's subject must not become its title.
+func (f File) titleAndKind(uploaded protocol.UploadResponse) (title, kind string) {
+	title = cmp.Or(f.Title, titleFromFileName(uploaded.Name))
+	if uploaded.Title == "" || f.Handling != (meeting.Handling{}) || strings.ContainsFunc(title, func(r rune) bool { return r > unicode.MaxASCII }) {
+		return title, f.Kind
+	}
+	const draft = "Dự thảo " // many drafts are marked only in their file names
+	name := text.FoldedForm(title)
+	if strings.Contains(name, "phu luc") && uploaded.Kind != "Phụ lục" { // an annex may repeat its main document's letterhead
+		return title, f.Kind
+	}
+	isDraft := strings.HasPrefix(name, "du thao") || strings.HasSuffix(name, "du thao") || strings.HasPrefix(name, "dt ")
+	if isDraft && !strings.HasPrefix(uploaded.Kind, draft) {
+		runes := []rune(draft + uploaded.Title)
+		return string(runes[:min(len(runes), meeting.MaxTitle)]), draft + uploaded.Kind
+	}
+	return uploaded.Title, uploaded.Kind
 }
 
 // titleFromFileName derives a document's default title by removing a known file extension.

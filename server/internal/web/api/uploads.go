@@ -9,6 +9,7 @@ import (
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/letterhead"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -51,6 +52,10 @@ func (h *DocumentHandler) upload(r httpx.Request) (out protocol.UploadResponse, 
 	stamp, isStampPending := h.Confidential.FindStamp(r.Context(), d.Hash)
 	out = describeUpload(d.Hash, d.SizeBytes, d.Info)
 	out.Name, out.SecrecyStamp, out.StampPending = d.Name, string(stamp), isStampPending
+	if page, err := h.Documents.Text(r.Context(), d.Hash, 1); err == nil && stamp == "" && !isStampPending {
+		head := letterhead.Read(page.PageText(1))
+		out.Title, out.Kind = head.Title(), head.Kind
+	}
 	return out, nil
 }
 
