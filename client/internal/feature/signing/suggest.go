@@ -2,16 +2,29 @@ package signing
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 )
 
-// SuggestCertificate returns the certificate that the signed-in person needs in a role, as MatchCertificate does.
-func (svc *Service) SuggestCertificate(found []Certificate, role official.SignerRole) Certificate {
+// SuggestCertificate returns the certificate that the signed-in person needs for a document, as MatchCertificate does. Among
+// several seals, it suggests the one with the issuer's name.
+func (svc *Service) SuggestCertificate(found []Certificate, d Document) Certificate {
 	view := svc.device.SessionView()
-	return MatchCertificate(found, role, view.Me.ID, view.Roster, svc.device.Now())
+	if match := MatchCertificate(found, d.Role, view.Me.ID, view.Roster, svc.device.Now()); match.Fingerprint != "" || d.Role != official.Seal {
+		return match
+	}
+	issuer := view.Roster.Org.Units[view.Meetings[d.MeetingID].OfficialDocument(d.Ref).Latest().Issuing.Issuer]
+	found = slices.DeleteFunc(slices.Clone(found), func(c Certificate) bool { return !NamesUnit(c.Subject, issuer.Name) })
+	return MatchCertificate(found, d.Role, view.Me.ID, view.Roster, svc.device.Now())
+}
+
+// NamesUnit reports whether a seal's subject has a unit's name. It may add the place, which an office's name often lacks.
+func NamesUnit(subject, name string) bool {
+	return strings.HasPrefix(org.UnitKey(subject)+" ", org.UnitKey(name)+" ")
 }
 
 // MatchCertificate returns the only certificate that is bound to the signer or, for the seal, to a unit. Without any, it

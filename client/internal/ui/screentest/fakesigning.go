@@ -25,9 +25,9 @@ func (f *Fake) LastChoice(official.SignerRole) signing.Choice { return f.Remembe
 func (f *Fake) FindCertificates(done func([]signing.Certificate)) { done(f.TokenCertificates) }
 
 // SuggestCertificate takes the signer and the roster from f.Official.
-func (f *Fake) SuggestCertificate(found []signing.Certificate, role official.SignerRole) signing.Certificate {
+func (f *Fake) SuggestCertificate(found []signing.Certificate, d signing.Document) signing.Certificate {
 	o := &f.Official
-	return signing.MatchCertificate(found, role, o.User, o.Roster, SampleMeetingTime)
+	return signing.MatchCertificate(found, d.Role, o.User, o.Roster, SampleMeetingTime)
 }
 
 func (f *Fake) LoadImage(open func() (io.ReadCloser, error), done func([]byte, error)) {

@@ -32,7 +32,7 @@ type SigningService interface {
 	LastChoice(role official.SignerRole) signing.Choice
 	FindCertificates(done func([]signing.Certificate))
 	IsOtherUnitsSeal(c signing.Certificate, d signing.Document) bool
-	SuggestCertificate(found []signing.Certificate, role official.SignerRole) signing.Certificate
+	SuggestCertificate(found []signing.Certificate, d signing.Document) signing.Certificate
 	LoadImage(open func() (io.ReadCloser, error), done func([]byte, error))
 	Sign(doc signing.Document, choice signing.Choice, secret string, done func(error)) (cancel func())
 }

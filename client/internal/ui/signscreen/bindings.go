@@ -6,13 +6,13 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/feature/signing"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
-	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -73,13 +73,8 @@ func nextChange(b protocol.Binding) (widget.Confirmation, protocol.Request[proto
 		YesLabel: i18n.T("bindings.confirm"), NoLabel: i18n.T("common.cancel")}
 	if change.Revoked {
 		ask.Title, ask.YesLabel, ask.Destructive = i18n.T("bindings.revoke_ask", b.HolderName), i18n.T("bindings.revoke"), true
-	} else if !roster.SubjectResembles(c.Subject, b.HolderName) && !namesUnit(c, b.HolderName) {
-		ask.HelpText += "\n" + i18n.T("bindings.name_differs")
+	} else if !roster.SubjectResembles(c.Subject, b.HolderName) && (c.Unit == "" || !signing.NamesUnit(c.Subject, b.HolderName)) {
+		ask.Title, ask.HelpText, ask.Destructive = i18n.T("bindings.name_differs"), ask.Title+"\n"+ask.HelpText, true
 	}
 	return ask, protocol.SaveBinding.With(change)
-}
-
-// namesUnit reports whether a seal's certificate has a unit's name. It may add the place, which an office's name often lacks.
-func namesUnit(c roster.Certificate, name string) bool {
-	return c.Unit != "" && strings.HasPrefix(org.UnitKey(c.Subject)+" ", org.UnitKey(name)+" ")
 }

@@ -216,7 +216,7 @@ func (v *signPage) findCertificates() {
 				v.state.searching, v.state.certificates = false, found
 				isWrongSeal := func(c signing.Certificate) bool { return v.Signing.IsOtherUnitsSeal(c, v.document) }
 				if chosen := &v.state.choice.Certificate; chosen.Fingerprint == "" || isWrongSeal(*chosen) {
-					*chosen = v.Signing.SuggestCertificate(slices.DeleteFunc(slices.Clone(found), isWrongSeal), v.document.Role)
+					*chosen = v.Signing.SuggestCertificate(slices.DeleteFunc(slices.Clone(found), isWrongSeal), v.document)
 					if chosen.Fingerprint == "" && slices.ContainsFunc(found, isWrongSeal) {
 						v.state.problem = i18n.T("issuing.other_seal")
 					}
