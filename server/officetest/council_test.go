@@ -160,7 +160,7 @@ var sessionDocuments = map[string][]string{
 	"notice complaint":              {"02/TB-HĐND", "tố cáo đến Thanh tra", "!Niêm yết"},
 	"resolution fee.amendment":      {"01/NQ-HĐND", "150.000", "!200.000"},
 	"resolution budget.first":       {"02/NQ-HĐND", "48.350 tỷ", "215/TTr-UBND"},
-	"resolution election.round1":    {"03/NQ-HĐND", "trúng cử: Ông Hà Thiện Lương; Bà Trương Thị Lan Chi", "!Toàn"},
+	"resolution election.round1":    {"03/NQ-HĐND", "đối với: Ông Hà Thiện Lương; Bà Trương Thị Lan Chi", "!Toàn"},
 	"vote_protocol opening.agenda":  {"03/BB-HĐND", "7/9"},
 	"vote_protocol fee.amendment":   {"04/BB-HĐND", "bản 1", "kể cả người vắng: 8", "Gia đình kinh doanh"},
 	"vote_protocol fee.adoption":    {"05/BB-HĐND", "bản 2", "7/9 đại biểu"},

@@ -87,7 +87,7 @@ func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, da
 	dossier := sip.Dossier{Meeting: j.Meeting, FileCode: j.fileCode(s), Title: "Hồ sơ " + s.Title, Office: data.Issuer(), OfficeCode: j.Dossier.Office,
 		Retention: j.Dossier.Retention, Start: j.heldAt(s), End: j.heldAt(s), Software: j.Program, Created: j.Now}
 	for _, e := range entries {
-		dossier.Start = slices.MinFunc([]time.Time{dossier.Start, e.at}, time.Time.Compare)
+		dossier.Start = slices.MinFunc([]time.Time{dossier.Start, e.at, cmp.Or(e.Date, e.at)}, time.Time.Compare)
 		dossier.End = slices.MaxFunc([]time.Time{dossier.End, e.at}, time.Time.Compare)
 	}
 	a := &archiveWriter{Job: j, out: sip.NewWriter(w, dossier)}
@@ -127,12 +127,6 @@ func (e *dossierEntry) indexRow(zone *time.Location) []string {
 
 // indexSubject returns what follows the kind and the number of a document in the dossier's index.
 func indexSubject(s meeting.State, v meeting.OfficialVersion) string {
-	item, id, _ := v.Ref.Vote()
-	if vote, ok := s.Contents[item].FindVote(id); ok && v.Ref.Type == official.Resolution && v.Subject == "" && v.Source.Hash == "" {
-		if matter := s.Contents[item].MatterOf(vote); matter.NeedsResolution() {
-			return report.ResolutionSubject(matter)
-		}
-	}
 	subject := cmp.Or(s.OfficialSubject(v.Ref, v.Version), s.Title)
 	if topic, ok := strings.CutPrefix(subject, s.OfficialKindTitle(v.Ref)+" về "); ok {
 		return "Về " + topic

@@ -2,9 +2,11 @@ package meeting
 
 import (
 	"slices"
+	"strings"
 
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/text"
 )
 
 // VoteKind says what a vote decides.
@@ -86,6 +88,16 @@ type Matter struct {
 // NeedsResolution reports whether the body has decided something that a resolution states.
 func (m Matter) NeedsResolution() bool {
 	return m.Kind != Procedural && m.Kind != Approval && (m.IsSettled() || len(m.Winners) > 0)
+}
+
+// ResolutionSubject returns the subject (trích yếu) of a resolution that has no adopted text. The matter must need a resolution.
+func (m Matter) ResolutionSubject() string {
+	plan := m.Deciding[0].Plan
+	question := strings.TrimRight(strings.Join(strings.Fields(plan.Question), " "), ".?! ")
+	if len(m.Winners) > 0 && m.Kind == Election || len(plan.Poll.Grades) > 0 {
+		return "Về việc xác nhận kết quả " + text.LowerFirst(question)
+	}
+	return question
 }
 
 // IsSettled reports whether the matter can be voted on again only after an annulment.

@@ -136,7 +136,7 @@ func (c AttachOfficialScan) decide(o officialDecision) error {
 		return o.badState()
 	case c.Type.IsNumbered() && o.version.Number.Serial == 0:
 		return newRefusal(BadState, "number")
-	case o.state.hasOfficialFile(c.File):
+	case o.state.hasOfficialFile(c.File) && (o.version.Scan.Hash == "" || o.state.countUnissuedWithScan(c.File) == 0):
 		return newRefusal(Invalid, "scan") // it is not a scan, or it shows another version or document
 	}
 	if err := cmp.Or(checkOfficialFile(c.File), o.checkNotErased(c.File)); err != nil {
@@ -151,6 +151,17 @@ func (s State) hasOfficialFile(file official.File) bool {
 	return slices.ContainsFunc(s.RecordedOfficialRefs(), func(ref OfficialRef) bool {
 		return slices.ContainsFunc(s.OfficialDocument(ref).Versions, func(v official.Version) bool { return slices.Contains(v.Files(), file) })
 	})
+}
+
+// countUnissuedWithScan counts the approved documents that have a scan. Two may share one while swapped scans are being
+// replaced, but neither can then be issued.
+func (s State) countUnissuedWithScan(scan official.File) (n int) {
+	for _, ref := range s.RecordedOfficialRefs() {
+		if v := s.OfficialDocument(ref).Latest(); v.State == official.Approved && scan.Hash != "" && v.Scan == scan {
+			n++
+		}
+	}
+	return n
 }
 
 func (c NumberOfficial) decide(o officialDecision) error {
@@ -185,6 +196,8 @@ func (c IssueOfficial) decide(o officialDecision) error {
 		return o.badState()
 	case len(o.version.MissingSignatures(c.Type)) > 0:
 		return newRefusal(BadState, "signatures")
+	case o.state.countUnissuedWithScan(o.version.Scan) > 1:
+		return newRefusal(InUse, "scan")
 	case c.TextDigest != "" && c.TextDigest != o.version.TextDigest:
 		return newRefusal(ChangedSinceRead, "approved_text")
 	}

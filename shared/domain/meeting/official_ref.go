@@ -144,8 +144,10 @@ func (s State) OfficialSubject(ref OfficialRef, v official.Version) string {
 	vote, _ := s.Contents[item].FindVote(id)
 	draft, _, _ := s.AdoptedText(ref)
 	if ref.Type == official.Resolution { // the matter is named after its first vote, which may be an amendment
-		if deciding := s.Contents[item].MatterOf(vote).Deciding; len(deciding) > 0 {
-			vote = deciding[0]
+		if m := s.Contents[item].MatterOf(vote); m.NeedsResolution() {
+			vote.Plan.Question = m.ResolutionSubject()
+		} else if len(m.Deciding) > 0 {
+			vote = m.Deciding[0]
 		}
 	}
 	if ref.Type == official.VoteProtocol && vote.EarlierRounds > 0 { // all rounds have the same question, and lists cut its end

@@ -30,6 +30,8 @@ type RescheduleRecord struct {
 	Starts time.Time `json:"starts,omitzero"`
 	Ends   time.Time `json:"ends,omitzero"`
 	Place  string    `json:"place,omitempty"`
+	// ReplacedStart is the latest start that was replaced, even if an earlier change replaced it.
+	ReplacedStart time.Time `json:"replaced_start,omitzero"`
 	// Reason is empty if the change was made with Describe.
 	Reason string `json:"reason,omitempty"`
 	// PostponedAt is when the meeting lost its date. It is zero if the meeting has a date, or never had one.
@@ -195,6 +197,9 @@ func (s State) rescheduleRecord(b Described, at time.Time) RescheduleRecord {
 		r.At, r.Place, r.Reason = at, s.Place, b.Reason
 	} else if b.Starts.IsZero() {
 		r.PostponedAt, r.PostponementReason = at, b.Reason
+	}
+	if r.ReplacedStart = s.Rescheduled.ReplacedStart; !s.Starts.IsZero() && !s.Starts.Equal(b.Starts) {
+		r.ReplacedStart = s.Starts
 	}
 	return r
 }

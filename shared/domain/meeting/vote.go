@@ -75,6 +75,8 @@ type VotePlan struct {
 	// InAdvance is true for a vote that is held while its item is not running, for example a written vote before the
 	// meeting.
 	InAdvance bool `json:"in_advance,omitempty"`
+	// Manual is true for a show of hands or paper ballots. Such a vote takes EnterManualTally, and cannot be opened.
+	Manual bool `json:"manual,omitempty"`
 	// AllowLate is true if people may vote who arrive after the vote opens.
 	AllowLate bool `json:"allow_late,omitempty"`
 	// AutoClose closes the vote when everyone present has voted.
@@ -97,10 +99,14 @@ type Voting struct {
 	EarlierRounds int `json:"earlier_rounds,omitempty"`
 	// Order counts the item's votes in the order of their opening, from 1. It is 0 until the vote opens.
 	Order int `json:"order,omitempty"`
+	// Recounts is how often a manual tally was replaced before its announcement.
+	Recounts int `json:"recounts,omitempty"`
 	// TextVersion is the version of Plan.About.Document that is voted on: the latest at the opening.
 	TextVersion int `json:"text_version,omitempty"`
 	// Tellers are the participants who count the ballots, sorted.
 	Tellers []PersonID `json:"tellers,omitempty"`
+	// HeadTeller (trưởng ban kiểm phiếu) is one of Tellers, or "".
+	HeadTeller PersonID `json:"head_teller,omitempty"`
 	// Roll lists the seats, which are fixed when the vote opens, and their holders, which are fixed when it closes.
 	Roll poll.VoterRoll `json:"roll,omitzero"`
 	// AbsentAtOpening is the first value of Roll.Absent.

@@ -25,6 +25,8 @@ type (
 	AnnounceVote struct {
 		Item ItemID `json:"item"`
 		Vote VoteID `json:"vote"`
+		// Recounts must equal Voting.Recounts (ChangedSinceRead), so that a delayed command announces no other counts.
+		Recounts int `json:"recounts,omitempty"`
 	}
 )
 
@@ -148,6 +150,9 @@ func (d *decision) announceVote(c AnnounceVote) error {
 	}
 	if v.State != Tallied {
 		return newRefusal(BadState, string(v.State))
+	}
+	if c.Recounts != v.Recounts {
+		return newRefusal(ChangedSinceRead, "recounts")
 	}
 	sealed := d.state.Sealed[c.Item].Votes[c.Vote]
 	e := VoteAnnounced{Vote: c.Vote, Result: sealed.Result, Digest: sealed.Digest}

@@ -66,3 +66,33 @@ func TestPaperBallotsAreCountedInABreakAfterAVoterHasLeft(t *testing.T) {
 		t.Errorf("with one ballot, the absent are %v", absent)
 	}
 }
+
+func TestPaperVoteCannotBeOpenedAndIsCountedAfterItsHeadTellerHasLeft(t *testing.T) {
+	w, id := newOpenMeeting(t), secretVoteID
+	plan := w.voteByID(id).Plan
+	plan.Manual = true
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: id, Plan: plan})
+	tellers := meeting.AppointTellers{Item: "alpha", Vote: id, People: []meeting.PersonID{member}}
+	w.mustDo(t, secretary, tellers)
+	tellers.Head = viceChair
+	wantRefusal(t, w, secretary, tellers, meeting.Invalid)
+	tellers.Head = member
+	w.mustDo(t, secretary, tellers)
+	w.mustDo(t, chair, meeting.PoseVote{Item: "alpha", Vote: id})
+	wantRefusal(t, w, chair, meeting.OpenVote{Item: "alpha", Vote: id}, meeting.BadState)
+	w.now = w.now.Add(time.Minute)
+	w.mustDo(t, secretary, meeting.RecordPresence{People: tellers.People, As: attendance.Left})
+	w.mustDo(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: id, Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}})
+	if head := w.voteByID(id).HeadTeller; head != member {
+		t.Errorf("the head teller is %q", head)
+	}
+}
+
+func TestDelayedAnnouncementDoesNotPublishARecount(t *testing.T) {
+	w, id := newOpenMeeting(t), secretVoteID
+	for _, counts := range [][]int{{2, 1, 0}, {1, 2, 0}} {
+		w.mustDo(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: id, Tally: poll.ManualTally{Counts: counts, Cast: 3, Chairman: -1}})
+	}
+	wantRefusal(t, w, chair, meeting.AnnounceVote{Item: "alpha", Vote: id}, meeting.ChangedSinceRead)
+	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: id, Recounts: 1})
+}

@@ -55,11 +55,12 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 		if v.State != Prepared && v.State != QuestionDisplayed {
 			return newRefusal(BadState, string(v.State))
 		}
-		check := *d
+		check, manual := *d, v
+		manual.Plan.Manual = true
 		if v.State == QuestionDisplayed && d.state.Phase == Paused { // tellers count during a break
 			check.state.Phase = Open
 		}
-		if err := check.checkVoteCanOpen(c.Item, v); err != nil {
+		if err := check.checkVoteCanOpen(c.Item, manual); err != nil {
 			return err
 		}
 	}
@@ -157,3 +158,6 @@ func (s State) leftDuringPaperVote(v Voting) (out []PersonID) {
 	}
 	return out
 }
+
+// IsManual reports whether the vote is planned as a show of hands or with paper ballots, or was counted as one.
+func (v Voting) IsManual() bool { return v.Plan.Manual || v.Cause == ClosedByManualTally }

@@ -39,7 +39,7 @@ func TestShowOfHands(t *testing.T) {
 	if err := enter(poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}); err != nil { // re-entered before the result is announced
 		t.Fatal(err)
 	}
-	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID})
+	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID, Recounts: 1})
 	if r := w.voteByID(liveResultsVoteID).Result; r.Reason != poll.ChairmanVotedFor || !r.NeedsConfirmation {
 		t.Errorf("%+v", r)
 	}

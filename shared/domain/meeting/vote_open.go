@@ -2,6 +2,7 @@ package meeting
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"phonghop/shared/domain/poll"
@@ -93,8 +94,11 @@ func (d *decision) checkVoteCanOpen(item ItemID, v Voting) error {
 	if !v.Plan.InAdvance && d.state.itemWithOpenRoomVote() != "" {
 		return newRefusal(InUse, "vote")
 	}
+	attends := func(who PersonID) bool { // a teller may leave between the count and its entry
+		return d.state.IsPresent(who) || v.Plan.Manual && slices.Contains(d.state.leftDuringPaperVote(v), who)
+	}
 	return cmp.Or(d.state.Contents[item].CheckMatter(v), d.checkFileCanBeAdopted(item, v), d.checkVoteFitsBody(item, v.Plan),
-		d.state.checkTellers(item, v.Plan, v.Tellers, d.state.IsPresent))
+		d.state.checkTellers(item, v.Plan, v.Tellers, attends))
 }
 
 // itemWithOpenRoomVote returns the item that has an open vote, or "". It ignores advance votes, which are held while
@@ -152,6 +156,9 @@ func (d *decision) openVote(c OpenVote) error {
 	}
 	if err := d.checkVoteCanOpen(c.Item, v); err != nil {
 		return err
+	}
+	if v.Plan.Manual {
+		return newRefusal(BadState, "manual")
 	}
 	if len(c.Key) > maxVoteKeyLen {
 		return newRefusal(Invalid, "key")
@@ -231,6 +238,8 @@ func (c Content) applyVoteOpening(e Event) (Content, bool) {
 			v.TextVersion = doc.LatestVersion().Number
 			if v.Order == 0 { // a manual tally that is entered again keeps its place
 				v.Order = len(c.openedVotes()) + 1
+			} else {
+				v.Recounts++
 			}
 		})
 	case VotersReminded:

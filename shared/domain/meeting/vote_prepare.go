@@ -31,6 +31,7 @@ type (
 		Item   ItemID     `json:"item"`
 		Vote   VoteID     `json:"vote"`
 		People []PersonID `json:"people,omitempty"`
+		Head   PersonID   `json:"head,omitempty"` // one of People, or ""
 	}
 )
 
@@ -46,6 +47,7 @@ type (
 	TellersAppointed struct {
 		Vote   VoteID     `json:"vote"`
 		People []PersonID `json:"people,omitempty"`
+		Head   PersonID   `json:"head,omitempty"`
 	}
 	// VoteRemoved removes a vote.
 	VoteRemoved struct {
@@ -139,6 +141,8 @@ func (p VotePlan) checkKind() error {
 	switch {
 	case !p.Kind.Fits(p.Poll):
 		return newRefusal(Invalid, "kind")
+	case p.Manual && p.InAdvance:
+		return newRefusal(Invalid, "manual")
 	case p.Kind == Amendment && p.draft() == "":
 		return newRefusal(Invalid, "about")
 	}
@@ -241,7 +245,9 @@ func (d *decision) appointTellers(c AppointTellers) error {
 		return newRefusal(NotFound, "vote")
 	case len(c.People) > maxTellers:
 		return newRefusal(TooMany, "people")
-	case slices.Equal(people, v.Tellers):
+	case c.Head != "" && !slices.Contains(people, c.Head):
+		return newRefusal(Invalid, "head")
+	case slices.Equal(people, v.Tellers) && c.Head == v.HeadTeller:
 		return nil
 	case v.State.IsVoid() || v.State == Announced && len(v.Tellers) > 0:
 		return newRefusal(BadState, string(v.State))
@@ -250,7 +256,7 @@ func (d *decision) appointTellers(c AppointTellers) error {
 	if err := d.state.checkTellers(c.Item, v.Plan, people, attends); err != nil {
 		return err
 	}
-	d.emit(c.Item, TellersAppointed{c.Vote, people})
+	d.emit(c.Item, TellersAppointed{c.Vote, people, c.Head})
 	return nil
 }
 
@@ -258,7 +264,7 @@ func (p VotePlan) equal(q VotePlan) bool {
 	same := p.Question == q.Question && p.Kind == q.Kind && p.About == q.About && p.Template == q.Template && p.Electors == q.Electors &&
 		p.Seconds == q.Seconds && p.Until.Equal(q.Until) && p.InAdvance == q.InAdvance && p.AllowLate == q.AllowLate &&
 		p.AutoClose == q.AutoClose && p.WaitForOffline == q.WaitForOffline && p.KeepDefaultRule == q.KeepDefaultRule
-	return same && slices.Equal(p.Named, q.Named) && p.Poll.Equal(q.Poll)
+	return same && p.Manual == q.Manual && slices.Equal(p.Named, q.Named) && p.Poll.Equal(q.Poll)
 }
 
 // cancelPreparedVotes cancels the unopened votes of an item that will not take place.
@@ -281,7 +287,7 @@ func (c Content) applyVotePreparation(e Event) (Content, bool) {
 		}
 		return next, true
 	case TellersAppointed:
-		return c.withVote(b.Vote, func(v *Voting) { v.Tellers = b.People })
+		return c.withVote(b.Vote, func(v *Voting) { v.Tellers, v.HeadTeller = b.People, b.Head })
 	case VoteRemoved:
 		if _, ok := c.FindVote(b.Vote); !ok {
 			return c, false

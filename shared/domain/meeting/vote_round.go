@@ -65,8 +65,11 @@ func (d *decision) repeatVote(c RepeatVote) error {
 	}
 	d.emit(c.Item, VotePrepared{Vote: c.NewID, Plan: plan, RepeatOf: c.Vote})
 	tellers := slices.DeleteFunc(slices.Clone(v.Tellers), func(who PersonID) bool { return !d.state.MayBeTeller(who, c.Item, plan) })
+	if !slices.Contains(tellers, v.HeadTeller) {
+		v.HeadTeller = ""
+	}
 	if len(tellers) > 0 {
-		d.emit(c.Item, TellersAppointed{c.NewID, tellers})
+		d.emit(c.Item, TellersAppointed{c.NewID, tellers, v.HeadTeller})
 	}
 	return nil
 }

@@ -17,7 +17,7 @@ func newTask(e Event, b Assigned) Task {
 		ID: b.Task, Description: b.Description, Due: b.Due, Assigner: b.Assigner, Assignee: b.Assignee, Helpers: b.Helpers, Clerk: b.Clerk,
 		Source: b.Source, Parent: b.Parent, Root: b.Root, AncestorAssigners: b.AncestorAssigners, AssignedAt: e.At, Since: e.At, UpdatedAt: e.At,
 	}
-	return t.autoAccept(e.At).appendHistoryStep(e)
+	return t.autoAccept(e.At).appendHistoryStep(historyStepOf(e))
 }
 
 // autoAccept marks the task as accepted if the assigner and the assignee are the same person.
@@ -31,6 +31,7 @@ func (t Task) autoAccept(at time.Time) Task {
 // apply applies one event to the task.
 func (t Task) apply(e Event) Task {
 	t.UpdatedAt, t.Revision = e.At, t.Revision+1
+	step := historyStepOf(e)
 	switch b := e.Body.(type) {
 	case TaskAccepted:
 		t = t.withState(Accepted, e.At)
@@ -39,6 +40,7 @@ func (t Task) apply(e Event) Task {
 			t = t.withState(Accepted, e.At)
 		}
 	case Reassigned:
+		t.RewordedSinceReassignment = false
 		t = t.reassign(b.To, e.At).autoAccept(e.At)
 	case TaskSubmitted:
 		t = t.withState(Submitted, e.At).clearRequests()
@@ -50,7 +52,10 @@ func (t Task) apply(e Event) Task {
 	case TaskWithdrawn:
 		t = t.withState(Withdrawn, e.At).clearRequests()
 	case Amended:
-		t.Description, t.Helpers = b.Description, b.Helpers
+		if b.Description != t.Description {
+			step.Text, t.RewordedSinceReassignment = t.Description, len(t.FormerAssignees) > 0
+		}
+		t.Description, t.Helpers, t.Source.Conclusion = b.Description, b.Helpers, max(t.Source.Conclusion, b.Conclusion)
 	case RemindersSet:
 		t.Rules = b.Rules
 	case TakenOver:
@@ -61,7 +66,7 @@ func (t Task) apply(e Event) Task {
 	default:
 		t = t.applyRequestEvent(e)
 	}
-	return t.appendHistoryStep(e)
+	return t.appendHistoryStep(step)
 }
 
 // applyRequestEvent applies an event in which the assignee asks the assigner for something, or in which the assigner
@@ -137,9 +142,9 @@ func withoutPerson(parties []Party, who PersonID) []Party {
 	return parties
 }
 
-// appendHistoryStep adds the event to the history and drops the oldest steps beyond the limits.
-func (t Task) appendHistoryStep(e Event) Task {
-	t.Steps = append(slices.Clip(t.Steps), historyStepOf(e))
+// appendHistoryStep adds a step to the history and drops the oldest steps beyond the limits.
+func (t Task) appendHistoryStep(step HistoryStep) Task {
+	t.Steps = append(slices.Clip(t.Steps), step)
 	size, from := 0, len(t.Steps)
 	for from > 0 && len(t.Steps)-from < MaxSteps {
 		if size += t.Steps[from-1].size(); size > MaxStepsSize {

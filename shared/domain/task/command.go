@@ -131,6 +131,8 @@ type (
 		Ref
 		Description string  `json:"description"`
 		Helpers     []Party `json:"helpers,omitempty"`
+		// Conclusion, if above Source.Conclusion, confirms that the task agrees with that revision of its conclusion.
+		Conclusion int `json:"conclusion,omitempty"`
 	}
 	// SetReminders lets the assigner set the task's reminder rules. Nil selects the room's default rules.
 	SetReminders struct {

@@ -298,12 +298,14 @@ func (d *decision) amend(c Amend) error {
 	switch {
 	case err != nil:
 		return err
-	case d.task.IsFinished():
+	case d.task.State == Withdrawn, d.task.IsFinished() && c.Conclusion == 0: // the notice also prints completed tasks
 		return newRefusal(meeting.BadState, string(d.task.State))
-	case what == d.task.Description && slices.EqualFunc(helpers, d.task.Helpers, samePerson):
+	case c.Conclusion < 0 || c.Conclusion > meeting.MaxConclusions || c.Conclusion > 0 && d.task.Source.Conclusion == 0:
+		return newRefusal(meeting.Invalid, "conclusion")
+	case what == d.task.Description && c.Conclusion <= d.task.Source.Conclusion && slices.EqualFunc(helpers, d.task.Helpers, samePerson):
 		return nil
 	}
-	d.emit(Amended{c.Ref, what, helpers})
+	d.emit(Amended{c.Ref, what, helpers, c.Conclusion})
 	return nil
 }
 

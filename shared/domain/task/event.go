@@ -116,6 +116,7 @@ type (
 		Ref
 		Description string  `json:"description"`
 		Helpers     []Party `json:"helpers,omitempty"`
+		Conclusion  int     `json:"conclusion,omitempty"` // raises Source.Conclusion
 	}
 	// RemindersSet sets the task's reminder rules.
 	RemindersSet struct {

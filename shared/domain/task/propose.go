@@ -28,7 +28,7 @@ func ProposeFromConclusion(conclusion string, people []roster.Person, today stri
 	names := indexNamesByFirstWord(people)
 	var out []Proposal
 	for _, s := range splitSentences(conclusion) {
-		words := tokenize(withFullNames(s, people))
+		words := tokenize(withFullOfficeName(withFullNames(s, people), people))
 		lead, after := names.findAssignee(words)
 		if lead == "" && !assignmentToAName.MatchString(s) {
 			continue
@@ -72,6 +72,26 @@ func withFullNames(sentence string, people []roster.Person) string {
 		}
 		return parts[1] + names[0]
 	})
+}
+
+// bareOffice matches "Văn phòng" (office) where no proper name follows it.
+var bareOffice = regexp.MustCompile(`Văn phòng(,| \p{Ll})`)
+
+// withFullOfficeName turns "Văn phòng" into "Văn phòng HĐND và UBND" if the people have only that office.
+func withFullOfficeName(sentence string, people []roster.Person) string {
+	office := ""
+	for _, p := range people {
+		if strings.HasPrefix(p.Unit, "Văn phòng") && !p.IsOutsider() {
+			if office != "" && office != p.Unit {
+				return sentence
+			}
+			office = p.Unit
+		}
+	}
+	if office == "" {
+		return sentence
+	}
+	return bareOffice.ReplaceAllStringFunc(sentence, func(match string) string { return office + strings.TrimPrefix(match, "Văn phòng") })
 }
 
 // tokenize splits a text into normalized words and expands abbreviations.
@@ -253,13 +273,4 @@ func (t Task) DescriptionStatesDue() bool {
 // IsStatedIn reports whether a conclusion contains the task's description, ignoring white space and its final punctuation.
 func (t Task) IsStatedIn(conclusion string) bool {
 	return strings.Contains(strings.Join(strings.Fields(conclusion), " "), strings.TrimRight(strings.Join(strings.Fields(t.Description), " "), ".;"))
-}
-
-// DueIn returns the deadline in the only sentence of a conclusion that states the task, or "". today is as in ProposeFromConclusion.
-func (t Task) DueIn(conclusion, today string) string {
-	found := slices.DeleteFunc(splitSentences(conclusion), func(sentence string) bool { return !t.IsStatedIn(sentence) })
-	if len(found) != 1 {
-		return ""
-	}
-	return parseDueDate(found[0], today)
 }

@@ -86,3 +86,12 @@ func TestProposalFindsAPersonByGivenName(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyOfficeIsFoundByItsShortName(t *testing.T) {
+	people := []roster.Person{{ID: "ha", Name: "Lê Thu Hà", Unit: "Văn phòng HĐND và UBND"}}
+	for sentence, want := range map[string]roster.PersonID{"Giao Văn phòng lập lịch trực": "ha", "Giao Văn phòng Đảng ủy lập lịch trực": ""} {
+		if got := task.ProposeFromConclusion(sentence, people, "2027-01-02"); len(got) != 1 || got[0].Assignee != want {
+			t.Errorf("%q: got %+v", sentence, got)
+		}
+	}
+}

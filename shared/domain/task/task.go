@@ -130,7 +130,7 @@ type HistoryStep struct {
 	By    PersonID  `json:"by,omitempty"`
 	For   PersonID  `json:"for,omitempty"` // on whose behalf
 	At    time.Time `json:"at"`
-	Text  string    `json:"text,omitempty"`
+	Text  string    `json:"text,omitempty"` // for Amended, the description that was replaced
 	Files []File    `json:"files,omitempty"`
 	Due   string    `json:"due,omitempty"`
 	To    Party     `json:"to,omitzero"`
@@ -166,6 +166,8 @@ type Task struct {
 	Question     RequestToAssigner `json:"question,omitzero"`
 	Extension    RequestToAssigner `json:"extension,omitzero"`
 	Reassignment RequestToAssigner `json:"reassignment,omitzero"`
+	// RewordedSinceReassignment is true if the task was reassigned, and its description is newer than that.
+	RewordedSinceReassignment bool `json:"reworded_since_reassignment,omitempty"`
 	// DueChanged is true if a due date was replaced or removed after the assignment.
 	DueChanged bool `json:"due_changed,omitempty"`
 	// FormerAssignees lists the previous assignees, oldest first.

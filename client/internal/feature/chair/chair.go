@@ -43,6 +43,7 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	out.CanUndoSittingOpening = c.WouldCommandChangeState(meeting.EndSitting{Undo: true})
 	out.CanCloseMeeting = c.WouldCommandChangeState(meeting.Close{})
 	out.ProjectorMode, out.CanSetProjectorMode, out.HasSeats = s.ProjectorView, c.WouldAcceptCommand(meeting.SetProjectorView{}), s.Seating.Shape != seating.NoSeatingPlan
+	out.PresenterIsAbsent = s.Contents[s.Current].Presenter != "" && !s.IsPresent(s.Contents[s.Current].Presenter)
 	out.DraftConclusions = c.ItemsWithDraftConclusion()
 	out.CanHandOverChair = slices.ContainsFunc(out.ChairCandidates, func(p device.PersonRow) bool { return c.WouldCommandChangeState(meeting.PassChair{To: p.ID}) })
 	out.TotalPlannedTime, out.TotalUsedTime = sumAgendaDurations(out.Items)
@@ -178,12 +179,16 @@ func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 			st.Kind, st.LabelTranslationKey = StepCountingBallots, "vote.chair.counting"
 			return st
 		case v.State == meeting.Tallied:
-			st.Kind, st.LabelTranslationKey, st.command = StepAnnounceResult, "vote.chair.announce", meeting.AnnounceVote{Item: item, Vote: v.ID}
+			st.Kind, st.LabelTranslationKey, st.recounts = StepAnnounceResult, "vote.chair.announce", v.Recounts
+			st.command = meeting.AnnounceVote{Item: item, Vote: v.ID, Recounts: v.Recounts}
 			return st
 		case v.WasAnnounced() || c.State.Contents[item].MatterOf(v).IsSettled():
 			continue
 		case v.State == meeting.QuestionDisplayed && posed.Kind == "":
 			st.Kind, st.LabelTranslationKey, st.command = StepOpenVote, "vote.chair.open", meeting.OpenVote{Item: item, Vote: v.ID}
+			if v.Plan.Manual {
+				st.Kind, st.LabelTranslationKey, st.command = StepEnterTally, "vote.figures.enter", nil
+			}
 			posed = st
 		case v.State == meeting.Prepared && !isUrgent && (prepared.Kind == "" || comesFirst(v)):
 			st.Kind, st.LabelTranslationKey, st.command = StepShowVoteQuestion, "vote.chair.pose", meeting.PoseVote{Item: item, Vote: v.ID}

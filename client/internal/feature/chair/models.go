@@ -26,7 +26,8 @@ type Step struct {
 	// AwaitingServerAnswer means that the step was submitted and the server has not answered yet.
 	AwaitingServerAnswer bool
 
-	command meeting.Command
+	command  meeting.Command
+	recounts int // of the result to announce
 }
 
 // StepKind is the action of a Step.
@@ -51,6 +52,7 @@ const (
 	StepShowVoteQuestion StepKind = "pose"     // show a question to the room
 	StepOpenVote         StepKind = "poll"     // start accepting ballots
 	StepCloseVote        StepKind = "poll_end" // stop accepting ballots
+	StepEnterTally       StepKind = "tally"    // open the form for a manual count
 	StepCountingBallots  StepKind = "counting" // wait while the server counts
 	StepAnnounceResult   StepKind = "announce" // show the result to the room
 )
@@ -116,6 +118,8 @@ type ConsoleView struct {
 	HiddenFromProjector bool
 	// TotalPlannedTime excludes postponed and withdrawn items. TotalUsedTime covers all items.
 	TotalPlannedTime, TotalUsedTime time.Duration
+	// PresenterIsAbsent is true if the roll call does not have the presenter in the room.
+	PresenterIsAbsent bool
 }
 
 // ProjectorView is the view model of the room's projector. It contains only what everyone in the room may see.

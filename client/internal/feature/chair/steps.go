@@ -21,7 +21,7 @@ const (
 
 // Is reports whether both steps do the same thing.
 func (s Step) Is(other Step) bool {
-	return s.Kind == other.Kind && s.Item == other.Item && s.Vote == other.Vote && s.Person == other.Person
+	return s.Kind == other.Kind && s.Item == other.Item && s.Vote == other.Vote && s.Person == other.Person && s.recounts == other.recounts
 }
 
 // itemProgress is what decides the next step within the running item.
@@ -125,3 +125,6 @@ func (c meetingContext) canPerform(step Step) bool {
 	}
 	return step.Kind != "" && step.Kind != StepCountingBallots && c.State.MayChair(c.Me)
 }
+
+// FollowsVoteQuestion reports whether the step is the one after a vote's question was displayed.
+func (s Step) FollowsVoteQuestion() bool { return s.Kind == StepOpenVote || s.Kind == StepEnterTally }

@@ -112,3 +112,13 @@ func (svc *Service) PossibleSpeakers(meetingID string, item meeting.ItemID) (out
 	}
 	return out
 }
+
+// DistinctName returns the name, with the position if another of the attendees has the same name.
+func (a Attendee) DistinctName(all []Attendee) string {
+	for i := range all {
+		if all[i].Name == a.Name && all[i].ID != a.ID && a.FullPosition() != "" {
+			return a.Name + ", " + a.FullPosition()
+		}
+	}
+	return a.Name
+}

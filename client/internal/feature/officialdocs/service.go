@@ -272,6 +272,7 @@ var specificCodes = map[meeting.Refusal]string{
 	{Code: meeting.Invalid, What: "date"}:                   "official_date",
 	{Code: meeting.Invalid, What: "until"}:                  "official_deadline",
 	{Code: meeting.Invalid, What: "scan"}:                   "official_not_a_scan",
+	{Code: meeting.InUse, What: "scan"}:                     "official_shared_scan",
 	{Code: meeting.BadState, What: "comments"}:              "official_comments_closed",
 	{Code: meeting.TooMany, What: "comments"}:               "official_too_many_comments",
 	{Code: meeting.TooMany, What: "marks"}:                  "official_too_many_marks",

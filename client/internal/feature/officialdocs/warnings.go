@@ -11,7 +11,10 @@ import (
 )
 
 // Warning is a reason to check a document before it is signed: a translation key, and the list that is its argument.
-type Warning struct{ Key, List string }
+type Warning struct {
+	Key, List  string
+	Conclusion meeting.ItemID // the item whose conclusion has the remedy, or ""
+}
 
 func (v *View) fillWarnings(c agenda.MeetingContext, version official.Version) {
 	v.IssuerName = c.View.Roster.Org.Units[v.Issuing.Issuer].Name
@@ -42,10 +45,10 @@ func (v View) isOpenRecord() bool {
 func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(meetingID string, item meeting.ItemID) bool) (out []Warning) {
 	add := func(key string, values []string) {
 		if len(values) > 0 {
-			out = append(out, Warning{key, strings.Join(values, ", ")})
+			out = append(out, Warning{Key: key, List: strings.Join(values, ", ")})
 		}
 	}
-	var withUnsavedText, withOutdatedTasks []string
+	var withUnsavedText []string
 	for _, i := range items {
 		if isPrinted := i.ID == v.Ref.Item || v.Ref.Item == "" && !i.Restricted; !isPrinted || !v.isOpenRecord() {
 			continue
@@ -54,11 +57,10 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 			withUnsavedText = append(withUnsavedText, i.Number)
 		}
 		if v.Ref.Type == official.Notice && hasOutdatedTasks(v.Meeting, i.ID) {
-			withOutdatedTasks = append(withOutdatedTasks, i.Number)
+			out = append(out, Warning{"issuing.outdated_tasks", i.Number, i.ID})
 		}
 	}
 	add("issuing.unsaved_help", withUnsavedText)
-	add("issuing.outdated_tasks", withOutdatedTasks)
 	add("issuing.absent_speakers", v.absentSpeakers)
 	add("issuing.passed_by_tie", v.tiedQuestions)
 	return out

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -94,7 +95,13 @@ func debate(c agenda.MeetingContext, item meeting.ItemID) (out Debate) {
 			isListed[speech.Person], out.Speakers = true, append(out.Speakers, c.PersonName(speech.Person))
 		}
 	}
-	for _, q := range f.Questions {
+	var carriedOver []floor.Question
+	for _, q := range c.State.OpenQuestions(c.Me) {
+		if item == c.State.Current && q.Item != item {
+			carriedOver = append(carriedOver, q.Question)
+		}
+	}
+	for _, q := range append(carriedOver, f.Questions...) {
 		if q.Stands() {
 			asker, _ := c.State.Person(q.Asker)
 			to, _ := c.State.Person(q.To)

@@ -9,7 +9,6 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
@@ -85,27 +84,7 @@ func (svc *Service) findMeetingTask(id task.ID) (found task.Task, ok bool) {
 
 func (s taskRowContext) buildReadOnlyRow(t task.Task) TaskRow {
 	r := s.buildRow(t)
-	return TaskRow{Task: r.Task, Overdue: r.Overdue, DaysFromDeadline: r.DaysFromDeadline, IsReadOnly: true}
-}
-
-// HasOutdatedTasks reports whether a task still has the words or the deadline of an item's earlier conclusion.
-func (svc *Service) HasOutdatedTasks(meetingID string, item meeting.ItemID) bool {
-	revisions := svc.device.SessionView().Meetings[meetingID].Contents[item].Conclusions
-	return len(revisions) > 1 && slices.ContainsFunc(svc.tasksOfItem(meetingID, item), func(t task.Task) bool { return isOutdated(t, revisions) })
-}
-
-func isOutdated(t task.Task, revisions []meeting.Conclusion) bool {
-	states := func(r meeting.Conclusion) bool { return t.IsStatedIn(r.Text) }
-	last := len(revisions) - 1
-	if t.State == task.Withdrawn || t.Parent != "" {
-		return false
-	} else if !states(revisions[last]) {
-		return slices.ContainsFunc(revisions, states)
-	}
-	today := string(org.DateOf(t.AssignedAt))
-	due := t.DueIn(revisions[last].Text, today)
-	first := revisions[min(max(t.Source.Conclusion-1, 0), last)]
-	return due != "" && due != t.Due && !t.DueChanged && due != t.DueIn(first.Text, today)
+	return TaskRow{Task: r.Task, Overdue: r.Overdue, DaysFromDeadline: r.DaysFromDeadline, NeedsRevision: r.NeedsRevision, IsReadOnly: true}
 }
 
 func (svc *Service) tasksOfItem(meetingID string, item meeting.ItemID) []task.Task {

@@ -1,42 +1,32 @@
 package tasks
 
 import (
+	"fmt"
 	"testing"
-	"time"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 )
 
-func TestTaskIsOutdatedOnlyIfItsSentenceLeftTheConclusion(t *testing.T) {
-	revisions := []meeting.Conclusion{{Text: "1. Sửa đường trong tháng 1.\n2. Lập dự toán."}, {Text: "1. Sửa đường trước 20/1.\n2. Lập  dự toán;"}}
-	for text, want := range map[string]bool{"Sửa đường trong tháng 1.": true, "Lập dự toán.": false, "Việc khác": false} {
-		if got := isOutdated(task.Task{Description: text}, revisions); got != want {
-			t.Errorf("%q: got %t", text, got)
-		}
-		if isOutdated(task.Task{Description: text, State: task.Withdrawn}, revisions) {
-			t.Errorf("%q is outdated after its withdrawal", text)
-		}
+func TestRevisedSentenceChangesOnlyWhatItsWordingChanged(t *testing.T) {
+	people := []roster.Person{{ID: "nam", Name: "Lê Văn Nam"}, {ID: "mai", Name: "Trần Thị Mai"}}
+	parse := func(sentence string, _ task.Source) (meeting.PersonID, []meeting.PersonID, string) {
+		p := task.ProposeFromConclusion(sentence, people, "2027-01-02")[0]
+		return p.Assignee, p.Helpers, p.Due
 	}
-}
-
-func TestTaskIsOutdatedUntilItsDueDateFollowsTheConclusion(t *testing.T) {
-	revisions := []meeting.Conclusion{
-		{Text: "Sửa đường trước 20/1.\nLập dự toán.\nBáo cáo trong tháng 1."},
-		{Text: "Sửa đường trước 12/1.\nLập dự toán trước 9/1.\nBáo cáo trong tháng 1."},
-	}
-	for _, c := range []struct {
-		text, due string
-		want      bool
-	}{
-		{"Sửa đường trước 12/1.", "2027-01-20", true},
-		{"Sửa đường trước 12/1.", "2027-01-12", false},
-		{"Lập dự toán.", "", true},
-		{"Báo cáo trong tháng 1.", "2027-01-25", false},
+	reassignedAndExtended := task.Task{ID: "road", Description: "Giao Lê Văn Nam: đường thôn", Source: task.Source{Conclusion: 1},
+		Assignee: task.Party{Person: "binh"}, Due: "2027-01-30"}
+	for sentence, want := range map[string]string{
+		"Giao Lê Văn Nam sửa đường liên xã trước ngày 20/1":     "road binh 2027-01-30",
+		"Giao Lê Văn Nam sửa đường liên thôn trước ngày 12/1":   "road binh 2027-01-12",
+		"Giao Trần Thị Mai sửa đường liên thôn trước ngày 20/1": "road mai 2027-01-30",
+		"Giao Trần Thị Mai lập dự toán trước ngày 20/1":         "road binh 2027-01-30",
 	} {
-		x := task.Task{Description: c.text, Due: c.due, Source: task.Source{Conclusion: 1}, AssignedAt: time.Date(2027, 1, 2, 3, 0, 0, 0, time.UTC)}
-		if got := isOutdated(x, revisions); got != c.want {
-			t.Errorf("%q due %q: got %t", c.text, c.due, got)
+		revisions := []meeting.Conclusion{{Text: "Giao Lê Văn Nam sửa đường liên thôn trước ngày 20/1"}, {Text: sentence}}
+		d := revisionOf(reassignedAndExtended, revisions, parse)
+		if got := fmt.Sprintf("%s %s %s", d.Revises, d.Assignee, d.DueDate); got != want {
+			t.Errorf("%q: got %q, want %q", sentence, got, want)
 		}
 	}
 }

@@ -41,6 +41,8 @@ type TaskRow struct {
 	HasUnsentCommand bool
 	// HasUnseenChange means that someone else changed the task since the user last viewed it on this device.
 	HasUnseenChange bool
+	// NeedsRevision is true if the task is outdated. It is false while its meeting is not loaded.
+	NeedsRevision bool
 	// IsReadOnly is true for a row of MeetingTasks.
 	IsReadOnly bool
 }
@@ -106,6 +108,7 @@ type boardCacheKey struct {
 	minute               time.Time
 	unsentCount          int
 	readStateChangeCount int
+	conclusionCount      int // revisions, in all loaded meetings
 	loaded               bool
 }
 
@@ -117,11 +120,17 @@ func (svc *Service) currentBoardCacheKey() boardCacheKey {
 			b.unsentCount++
 		}
 	}
+	for _, m := range v.Meetings {
+		for _, content := range m.Contents {
+			b.conclusionCount += len(content.Conclusions)
+		}
+	}
 	return b
 }
 
 func (b boardCacheKey) equal(o boardCacheKey) bool {
-	return b.login == o.login && b.minute.Equal(o.minute) && b.unsentCount == o.unsentCount && b.readStateChangeCount == o.readStateChangeCount && b.loaded == o.loaded && b.tasks.SharesStorageWith(o.tasks)
+	return b.login == o.login && b.minute.Equal(o.minute) && b.unsentCount == o.unsentCount && b.readStateChangeCount == o.readStateChangeCount &&
+		b.conclusionCount == o.conclusionCount && b.loaded == o.loaded && b.tasks.SharesStorageWith(o.tasks)
 }
 
 // Task returns one task, or false if the user cannot see it.
@@ -168,12 +177,13 @@ func (svc *Service) newTaskRowContext() taskRowContext {
 func (s taskRowContext) buildRow(t task.Task) TaskRow {
 	me := s.view.Me.ID
 	r := TaskRow{Task: t.WithUnitNames(s.view.Roster.Org), IsAssignee: t.Assignee.Person == me, IsApprover: t.MayActAsAssigner(me), HasUnsentCommand: s.hasUnsentCommand[t.ID], Subtasks: s.subtasks[t.ID], HasUnseenChange: !s.isSeen(t)}
+	r.NeedsRevision = t.IsOutdated(s.view.Meetings[t.Source.Meeting].Contents[t.Source.Item].Conclusions)
 	if t.IsFinished() {
 		return r
 	}
 	r.CanAssignSubtasks, r.CanTakeOver = canAssignSubtasks(t, me), canTakeOver(t, s.view.Me)
 	asked := !t.Question.IsZero() || !t.Extension.IsZero() || !t.Reassignment.IsZero()
-	r.NeedsAction = r.IsApprover && (t.State == task.Submitted || asked || !t.Assignee.RemovedAt.IsZero()) || r.IsAssignee && t.State == task.Open || r.CanTakeOver
+	r.NeedsAction = r.IsApprover && (t.State == task.Submitted || asked || r.NeedsRevision || !t.Assignee.RemovedAt.IsZero()) || r.IsAssignee && t.State == task.Open || r.CanTakeOver
 	if left, due := task.WorkdaysLeft(t, s.workdays, s.today); due {
 		r.DaysFromDeadline, r.Overdue = max(left, -left), left < 0 && t.State != task.Submitted
 	}
@@ -230,12 +240,18 @@ type TaskDraft struct {
 	Assigner    meeting.PersonID
 	Source      task.Source
 	Parent      task.ID // set for a subtask
+	// Revises is the task that came from an earlier wording of this sentence, or "". AssignTask then updates that task.
+	Revises task.ID
 }
 
 // SuggestConclusionTasks extracts task drafts from the text of an item's conclusion, skipping those already assigned.
 // The assigner is the presiding chair.
 func (svc *Service) SuggestConclusionTasks(meetingID string, item meeting.ItemID) []TaskDraft {
 	drafts, _ := svc.matchConclusionTasks(meetingID, item)
+	for _, t := range svc.outdatedTasks(meetingID, item) { // its changed sentence must not be assigned a second time
+		revised := task.Sentences(svc.RevisionOf(t).Description)
+		drafts = slices.DeleteFunc(drafts, func(d TaskDraft) bool { return slices.Equal(task.Sentences(d.Description), revised) })
+	}
 	return drafts
 }
 
@@ -297,8 +313,11 @@ func presidingChair(m meeting.State) meeting.PersonID {
 	return ""
 }
 
-// AssignTask assigns a new task. It returns the task's ID.
+// AssignTask assigns a new task, or updates the one that the draft revises. It returns the task's ID.
 func (svc *Service) AssignTask(draft TaskDraft) (id task.ID, err error) {
+	if draft.Revises != "" {
+		return draft.Revises, svc.reviseTask(draft)
+	}
 	id = task.ID(uuid.NewString())
 	c := task.Assign{
 		Ref: task.Ref{Task: id}, Description: draft.Description, Due: draft.DueDate, Assignee: task.Party{Person: draft.Assignee}, Assigner: task.Party{Person: draft.Assigner},

@@ -1,6 +1,8 @@
 package votes
 
 import (
+	"slices"
+
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -16,6 +18,8 @@ type ManualTallyView struct {
 	Grades   []Choice // for the Grade method
 	// PresentCount is the number of voters who are present. The count entered in the form may not exceed this number.
 	PresentCount int
+	// LeftCount is how many of these have left since the question was displayed.
+	LeftCount int
 	// MaxSelectedOptions is how many options one ballot may mark.
 	MaxSelectedOptions int
 	// NeedsChairmanVote means that the Chairman's vote can break a tie, so the form asks for it.
@@ -40,6 +44,11 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 	form = ManualTallyView{VoteRef: ref, Question: v.Plan.Question, Method: p.Method, Mode: p.Mode, Choices: mc.buildChoices(p.Options), Grades: mc.buildChoices(p.Grades), PresentCount: roll.CountVotersPresent(),
 		MaxSelectedOptions: max(1, p.MaxChoices), IsCorrection: v.State == meeting.Announced,
 		NeedsChairmanVote: p.Rule.ChairmanBreaksTie() && p.Mode != poll.Secret && roll.MayVote(roll.Chairman)}
+	for _, who := range roll.Voters {
+		if !form.IsCorrection && !mc.State.IsPresent(who) && !slices.Contains(roll.Absent, who) {
+			form.LeftCount++
+		}
+	}
 	switch {
 	case form.IsCorrection:
 		form.CurrentTally = tallyFromResult(p, v.Result)

@@ -14,6 +14,9 @@ import (
 type VoteInMatter struct {
 	Kind          meeting.VoteKind
 	EarlierRounds int
+	// IsManual is true for a show of hands or paper ballots.
+	IsManual bool
+	Recounts int // see meeting.Voting
 	// TextTitle and TextVersion name the document that is or would now be voted on. TextTitle is "" if there is none.
 	TextTitle   string
 	TextVersion int
@@ -22,8 +25,9 @@ type VoteInMatter struct {
 	// IsReplaced is true if a further round counts instead of this announced vote.
 	IsReplaced bool
 	// Obstacle is what must be corrected before the vote can be opened, or "".
-	Obstacle meeting.Code
-	Tellers  []EligibleVoter
+	Obstacle   meeting.Code
+	Tellers    []EligibleVoter
+	HeadTeller meeting.PersonID // one of Tellers, or ""
 	// RecusedNames lists those who have a conflict of interest.
 	RecusedNames []string
 	// CanAnnul is true even if later votes prevent it, so that the refusal can explain the next step.
@@ -37,8 +41,9 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll p
 	isAnnounced := v.State == meeting.Announced
 	out.VoteInMatter = VoteInMatter{Kind: v.Plan.Kind, EarlierRounds: v.EarlierRounds, Elected: m.ElectedAfter(v.ID),
 		TextTitle: doc.Title, TextVersion: cmp.Or(v.TextVersion, doc.LatestVersion().Number), IsReplaced: isAnnounced && !m.Counts(v.ID),
+		IsManual: v.IsManual(), Recounts: v.Recounts, HeadTeller: v.HeadTeller,
 		CanAnnul: isAnnounced && c.State.MayChair(c.Me) && c.State.Phase != meeting.Closed}
-	out.CanAppointTellers = (v.Plan.Poll.Mode == poll.Secret || v.Plan.Kind == meeting.Election || v.Cause == meeting.ClosedByManualTally) &&
+	out.CanAppointTellers = (v.Plan.Poll.Mode == poll.Secret || v.Plan.Kind == meeting.Election || out.IsManual) &&
 		!v.State.IsVoid() && c.State.Phase != meeting.Draft && c.WouldAcceptCommand(meeting.AppointTellers{Item: item, Vote: v.ID})
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
 		out.Obstacle = c.openingObstacle(item, v)

@@ -59,6 +59,8 @@ type BallotView struct {
 	// SubjectPage is the page that the vote is about. Its Item is "" if there is none.
 	SubjectPage  agenda.Position
 	SubjectTitle string
+	// IsManual is true for a show of hands or paper ballots. Devices then show only its result.
+	IsManual bool
 	// SubjectOutdated is true if the document that the vote is about now has a newer version.
 	SubjectOutdated    bool
 	ItemHasDocuments   bool
@@ -145,6 +147,7 @@ type VoteResult struct {
 	// CanRepeatAsNonSecret is true if this secret vote is tied and repeating it as a non-secret vote could break the
 	// tie.
 	CanRepeatAsNonSecret bool
+	IsManual             bool // counted by hand
 }
 
 // EnteredBallot is a ballot that a secretary has entered for a voter.
@@ -253,4 +256,5 @@ type VoteOnProjector struct {
 	VotedCount, VoterCount int
 	AbsentCount            int
 	Result                 *VoteResult
+	IsManual               bool // a show of hands or paper ballots
 }

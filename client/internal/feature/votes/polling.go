@@ -31,6 +31,7 @@ type fetchedVoteStatus struct {
 	loaded    bool
 	fetchedAt time.Time
 	state     meeting.VoteState // the vote's state at fetchedAt
+	recounts  int               // of the vote, when view was requested
 	fetching  bool
 }
 
@@ -64,7 +65,7 @@ func (svc *Service) wakeSenderAndFetchResults(_ *device.Login, v session.View) {
 				if vote.State != meeting.Tallied || !mc.State.MayPreviewResult(mc.Me, vote) || v.ConnState != session.ConnLive {
 					continue
 				}
-				if status := svc.fetchedStatus(mc.VoteRef(item, vote)); status.view.Result == nil {
+				if status := svc.fetchedStatus(mc.VoteRef(item, vote)); status.view.Result == nil || status.recounts != vote.Recounts {
 					svc.RefreshVoteStatus(mc.VoteRef(item, vote))
 				}
 			}
@@ -89,11 +90,14 @@ func (svc *Service) RefreshVoteStatus(ref agenda.VoteRef) {
 		return
 	}
 	status, now := login.fetchedStatusByVote[ref], svc.device.Now()
-	state := voteState(svc.device.SessionView(), ref)
-	if status.fetching || status.state == state && now.Sub(status.fetchedAt) < statusPollInterval && now.After(status.fetchedAt) {
+	vote := voteIn(svc.device.SessionView(), ref)
+	if !status.fetching && status.recounts != vote.Recounts {
+		status = fetchedVoteStatus{recounts: vote.Recounts}
+	}
+	if status.fetching || status.state == vote.State && now.Sub(status.fetchedAt) < statusPollInterval && now.After(status.fetchedAt) {
 		return
 	}
-	status.fetching, status.fetchedAt, status.state = true, now, state
+	status.fetching, status.fetchedAt, status.state = true, now, vote.State
 	login.fetchedStatusByVote[ref] = status
 	svc.device.Go(func() { svc.fetchVoteStatus(login, ref) })
 }
@@ -104,9 +108,9 @@ func (svc *Service) mayPreviewResult(ref agenda.VoteRef) bool {
 	return ok && mc.State.MayPreviewResult(mc.Me, v)
 }
 
-func voteState(v session.View, ref agenda.VoteRef) meeting.VoteState {
+func voteIn(v session.View, ref agenda.VoteRef) meeting.Voting {
 	vote, _ := v.Meetings[ref.Meeting].Contents[ref.Item].FindVote(ref.Vote)
-	return vote.State
+	return vote
 }
 
 // fetchVoteStatus fetches a vote's status, and keeps polling while the vote is closed but the server has not finished
@@ -115,7 +119,7 @@ func (svc *Service) fetchVoteStatus(login *userVotingState, ref agenda.VoteRef) 
 	for {
 		view, err := device.Fetch(login.Login, protocol.GetVote.At(ref.Args()...))
 		svc.mu.Lock()
-		state := voteState(svc.device.SessionView(), ref)
+		state := voteIn(svc.device.SessionView(), ref).State
 		again := err == nil && state == meeting.Tallied && view.Result == nil && svc.currentState() == login && svc.mayPreviewResult(ref)
 		status := login.fetchedStatusByVote[ref]
 		status.fetching = again
@@ -186,6 +190,9 @@ var voteRows = memo.New("vote row", func(in voteRowInput) VoteRow {
 
 // memoisedVoteRow builds the row for the start of the minute, or for the vote's deadline if that has passed since.
 func (c meetingContext) memoisedVoteRow(item meeting.ItemID, v meeting.Voting, status fetchedVoteStatus) VoteRow {
+	if status.recounts != v.Recounts {
+		status.view.Result = nil
+	}
 	isCurrent := status.loaded && c.View.ConnState == session.ConnLive
 	in := voteRowInput{c.ForDecisions(), item, v.ID, fetchedVoteStatus{view: status.view, loaded: isCurrent}, c.Voted(item, v)}
 	if v.State != meeting.AcceptingBallots {
@@ -217,11 +224,11 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 		State: v.State, CloseCause: v.Cause, Threshold: c.InTerms(v.Plan.DescribeRequiredVotes(roll)), Choices: c.buildChoices(p.Options), TimeLimitSeconds: v.Plan.Seconds, VotedCount: v.Voted.Len(),
 		VoterCount: len(roll.Voters), Reason: v.Reason, BallotsReceived: status.view.BallotsReceived, UserManagesVote: c.userManagesVote(v), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
 	out.Order, out.DeadlineUncertain = v.Order, c.isDeadlineUncertain(v)
-	here, isKnown := status.view, status.loaded && out.UserManagesVote // others are not told who is connected
+	here, isKnown := status.view, status.loaded && out.UserManagesVote && !v.Plan.Manual // others are not told who is connected
 	absent := roll.Absent
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
 		if agenda.IsSittingInProgress(c.State.Phase) {
-			out.CannotPassReason = p.WhyCannotPass(roll)
+			out.CannotPassReason = c.InTerms(p.WhyCannotPass(roll))
 		}
 		if !p.Rule.StandIns {
 			out.StandIns = c.standIns(item)
@@ -290,7 +297,7 @@ func (c meetingContext) fillAllowedActions(item meeting.ItemID, v meeting.Voting
 	if out.CanVoteOnBehalf = c.canVoteForOthers(v); out.CanVoteOnBehalf {
 		out.EnteredBallots = enteredBallots(v, *out)
 	}
-	out.CanAnnounce = c.WouldCommandChangeState(meeting.AnnounceVote{Item: item, Vote: id})
+	out.CanAnnounce = c.WouldCommandChangeState(meeting.AnnounceVote{Item: item, Vote: id, Recounts: v.Recounts})
 }
 
 // ExtendVote gives a vote extra time. If the deadline has already passed, the extra time starts now. For a vote that
@@ -373,7 +380,8 @@ func (c meetingContext) buildVoteOnProjector(item meeting.ItemID, v meeting.Voti
 	v = v.WithCurrentRule(c.View.Roster, c.State.Body)
 	roll := c.voterRollOf(item, v)
 	out := &VoteOnProjector{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question, Mode: v.Plan.Poll.Mode, State: v.State, Choices: c.buildChoices(v.Plan.Poll.Options),
-		Threshold: c.InTerms(v.Plan.DescribeRequiredVotes(roll)), VotedCount: c.Voted(item, v).Len(), VoterCount: len(roll.Voters), AbsentCount: len(roll.Absent), EarlierRounds: v.EarlierRounds}
+		Threshold: c.InTerms(v.Plan.DescribeRequiredVotes(roll)), VotedCount: c.Voted(item, v).Len(), VoterCount: len(roll.Voters), AbsentCount: len(roll.Absent),
+		EarlierRounds: v.EarlierRounds, IsManual: v.IsManual()}
 	out.HasDeadline, out.ClosesAt = c.closingTime(v)
 	if v.State == meeting.Announced {
 		r := c.buildVoteResult(v, v.Result, v.Digest)

@@ -61,6 +61,8 @@ type VoteForm struct {
 	// Kind is one of Template.Kinds, or "" for the kind that the template presets.
 	Kind meeting.VoteKind
 	Mode poll.Mode
+	// IsManual selects a show of hands or paper ballots. A written opinion ignores it.
+	IsManual bool
 	// Options lists the candidates or proposals, if the template needs them.
 	Options []string
 	// Seats is the number of seats to fill in an election.
@@ -114,7 +116,7 @@ func (svc *Service) VoteForm(ref agenda.VoteRef) (f VoteForm, ok bool) {
 		about.Place.Page = 0 // the page has no match in the latest version
 	}
 	f = VoteForm{Question: v.Plan.Question, Template: Template(v.Plan.Template), Mode: p.Mode, Seats: p.MaxChoices, TimeLimitSeconds: v.Plan.Seconds, Deadline: v.Plan.Until,
-		Kind: v.Plan.Kind, Document: about.Place.Document, Page: about.Place.Page}
+		Kind: v.Plan.Kind, IsManual: v.Plan.Manual, Document: about.Place.Document, Page: about.Place.Page}
 	if f.Template.NeedsOptions() {
 		for _, o := range p.Options {
 			f.Options = append(f.Options, o.Label)
@@ -149,7 +151,10 @@ func (f VoteForm) buildPlan() (meeting.VotePlan, bool) {
 		// matter which voters are connected.
 		p.Seconds, p.Until = 0, f.Deadline
 	} else {
-		p.Poll.Mode = f.Mode
+		p.Poll.Mode, p.Manual = f.Mode, f.IsManual
+	}
+	if p.Manual {
+		p.Seconds = 0
 	}
 	choices := f.Template.DefaultSettings(p.Poll.Mode)
 	if f.Settings != nil {

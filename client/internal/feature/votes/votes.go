@@ -15,7 +15,7 @@ import (
 )
 
 // ActiveBallots lists the votes in which the user may vote now, or needs to know why not. It also lists the votes for
-// which this device still has a pending ballot.
+// which this device still has a pending ballot, and the manual counts whose announcement the user awaits.
 func (svc *Service) ActiveBallots() []BallotView {
 	v, known := svc.device.SessionView(), svc.ballotRecords()
 	var out []BallotView
@@ -27,12 +27,13 @@ func (svc *Service) ActiveBallots() []BallotView {
 			}
 			for _, vote := range mc.State.Contents[item].Votes {
 				rec, isKnown := known[agenda.VoteRef{Meeting: id, Item: item, Vote: vote.ID}]
-				if vote.State != meeting.AcceptingBallots && !isKnown && !mc.HasPendingBallot(item, vote.ID) {
+				isAwaited := mc.awaitsManualResult(vote)
+				if vote.State != meeting.AcceptingBallots && !isAwaited && !isKnown && !mc.HasPendingBallot(item, vote.ID) {
 					continue // this runs at every page turn, and building the view is slow
 				}
 				b := mc.ballotView(item, vote, rec)
 				svc.fillPageBeingVotedOn(&b, vote)
-				if b.MayVote || b.Obstacle != "" || b.BallotState == BallotWaitingForConnection || b.BallotState == BallotSending {
+				if isAwaited || b.MayVote || b.Obstacle != "" || b.BallotState == BallotWaitingForConnection || b.BallotState == BallotSending {
 					b.UserInOtherSitting = svc.agenda.IsInOtherSitting(id)
 					out = append(out, b)
 				}
@@ -40,6 +41,12 @@ func (svc *Service) ActiveBallots() []BallotView {
 		}
 	}
 	return out
+}
+
+// awaitsManualResult is false for those who run the sitting, because their console shows the result.
+func (c meetingContext) awaitsManualResult(v meeting.Voting) bool {
+	isUnderWay := v.State == meeting.Tallied && v.Cause == meeting.ClosedByManualTally || v.State == meeting.QuestionDisplayed && v.Plan.Manual
+	return isUnderWay && c.State.People[c.Me].Member && !c.State.MayChair(c.Me)
 }
 
 // Ballot returns the user's view of one vote, or false if they cannot see it.
@@ -92,9 +99,9 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 	p := v.Plan.Poll
 	out := BallotView{UserRunsSitting: c.State.MayChair(c.Me),
 		VoteRef: c.VoteRef(item, v), Status: agenda.SyncStatusOf(c.View), MeetingTitle: c.State.Title, Item: c.BuildItemRow(item), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
-		Choices: c.buildChoices(p.Options), Grades: c.buildChoices(p.Grades), MaxSelectedOptions: p.MaxChoices, AllowsRemarks: p.AllowRemarks, Threshold: v.Plan.DescribeRequiredVotes(c.voterRollOf(item, v)), State: v.State,
+		Choices: c.buildChoices(p.Options), Grades: c.buildChoices(p.Grades), MaxSelectedOptions: p.MaxChoices, AllowsRemarks: p.AllowRemarks, Threshold: c.InTerms(v.Plan.DescribeRequiredVotes(c.voterRollOf(item, v))), State: v.State,
 		VotedCount: c.Voted(item, v).Len(), VoterCount: len(v.Roll.Voters), ReminderCount: v.Reminded, CancelReason: v.Reason, BallotListCheck: rec.PublishedListCheck, IsWrittenOpinion: v.Plan.InAdvance, Deadline: v.Deadline}
-	out.EarlierRounds = v.EarlierRounds
+	out.EarlierRounds, out.IsManual = v.EarlierRounds, v.IsManual()
 	out.HasLaterVote = c.hasLaterVote(item, v)
 	out.ItemHasDocuments = len(out.Item.Documents) > 0
 	out.Item.UsedTime, out.Item.ExceedsPlannedTime, out.Item.Documents, out.Item.Votes = 0, false, nil, nil
@@ -206,7 +213,7 @@ func (c meetingContext) buildVoteResult(v meeting.Voting, r poll.Result, digest 
 	p := v.Plan.Poll
 	out := VoteResult{Grades: c.buildChoices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.VerdictHeadline(p), Sentence: c.InTerms(v.VerdictSentence(r)), RuleCitation: r.Rule.SourcePhrase(),
 		MemberCount: r.Members, PresentCount: r.Present, VoterCount: r.Voters, BallotCount: r.Cast, NotVotedCount: r.NotVoted, AbsentCount: r.Absent, BallotListDigest: digest, IsWrittenOpinion: v.Plan.InAdvance,
-		InvalidCount: r.InvalidBallots, CanRepeatAsNonSecret: r.Reason == poll.TiedSecret}
+		InvalidCount: r.InvalidBallots, IsManual: v.IsManual(), CanRepeatAsNonSecret: r.Reason == poll.TiedSecret}
 	if key, ok := electionHeadlines[r.Verdict]; ok && v.Plan.Kind == meeting.Election {
 		out.Headline = poll.Phrase{Key: key}
 	}

@@ -175,7 +175,7 @@ func itemSummary(i agenda.ItemRow) string {
 	case i.State != meeting.Waiting && i.State != meeting.Done:
 	case i.Restricted && i.Title != "":
 		return i18n.T("state.restricted")
-	case i.Kind == meeting.ItemVote && i.State == meeting.Waiting:
+	case i.State == meeting.Waiting && (i.Kind == meeting.ItemVote || slices.ContainsFunc(i.Votes, func(v agenda.ItemVote) bool { return v.IsUndecided })):
 		return i18n.T("vote.title")
 	case i.PlannedTime > 0:
 		return i18n.T("agenda.minutes", int(i.PlannedTime/time.Minute))

@@ -59,12 +59,18 @@ type rowInputs struct {
 func (v *rollCallPage) updateTable() {
 	found := text.FilterByName(v.attendanceView.Rows, v.search.Text(), func(r rollcall.Attendee) string { return r.Name })
 	rows := make([]table.Row, len(found))
-	for i := range found {
-		r := &found[i]
-		in := rowInputs{*r, v.connected[string(r.ID)], v.attendanceView.CanRecordAttendance, i18n.CurrentLanguage()}
+	countByName := map[string]int{}
+	for _, r := range found {
+		countByName[r.Name]++
+	}
+	for i, r := range found {
+		if v.isCompact && countByName[r.Name] > 1 {
+			r.Name = i18n.Join(", ", r.Name, r.FullPosition())
+		}
+		in := rowInputs{r, v.connected[string(r.ID)], v.attendanceView.CanRecordAttendance, i18n.CurrentLanguage()}
 		built := v.builtRows[r.ID]
 		if built == nil || built.inputs != in {
-			built = &builtRow{in, v.attendeeRow(*r)}
+			built = &builtRow{in, v.attendeeRow(r)}
 			v.builtRows[r.ID] = built
 		}
 		rows[i] = built.row
@@ -108,7 +114,9 @@ func (v *rollCallPage) attendeeRow(r rollcall.Attendee) table.Row {
 		}
 	}
 	if v.isCompact {
-		column = 1
+		if column = 1; r.Presence == attendance.Absent && r.InvitationResponse.Reason != "" {
+			name.Text += "\n" + i18n.T("rsvp.because", display.Truncate(r.InvitationResponse.Reason, 40))
+		}
 		return table.Row{ID: string(r.ID), Cells: []table.Cell{name, presence}}
 	}
 	remark := remarkCell(r)

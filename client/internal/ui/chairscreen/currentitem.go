@@ -1,6 +1,8 @@
 package chairscreen
 
 import (
+	"unicode/utf8"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -49,7 +51,10 @@ func (s *Screen) placeholderContent() (icon icons.Name, title, help string) {
 	case v.CurrentItem != "":
 		title, icon = i18n.T("chair.no_documents"), icons.FileText
 		if origin, text := s.floor.QuestionBeingAnswered(); text != "" {
-			title, help, icon = origin, text, icons.MessageSquareText
+			const maxHeadingRunes = 300 // a longer heading would not fit a tablet
+			if title, help, icon = text, origin, icons.MessageSquareText; utf8.RuneCountInString(text) > maxHeadingRunes {
+				title, help = origin, text
+			}
 		}
 	case len(v.Items) == 0:
 		title, icon = i18n.T("agenda.empty"), icons.List
@@ -133,7 +138,7 @@ func (s *Screen) projectorText() string {
 // document page.
 func (s *Screen) isVoteOnProjector() bool {
 	switch s.view.NextStep.Kind {
-	case chair.StepOpenVote, chair.StepCloseVote, chair.StepCountingBallots, chair.StepAnnounceResult:
+	case chair.StepOpenVote, chair.StepEnterTally, chair.StepCloseVote, chair.StepCountingBallots, chair.StepAnnounceResult:
 		return s.view.ProjectorMode != meeting.ProjectorPage
 	}
 	return false

@@ -81,7 +81,7 @@ func (p *panel) refresh() {
 
 // speaker returns who has the floor. Once voting has started, the panel shows the vote instead.
 func (p *panel) speaker() speakers.Speaker {
-	if v := p.screen.view; v.Stage == chair.StageVote && v.NextStep.Kind != chair.StepOpenVote {
+	if v := p.screen.view; v.Stage == chair.StageVote && !v.NextStep.FollowsVoteQuestion() {
 		return speakers.Speaker{}
 	}
 	return p.screen.floor.View().Speaker
@@ -94,6 +94,8 @@ func (p *panel) activity() (caption, name string) {
 		return i18n.T("floor.speaks"), p.speaker().Name
 	case s.view.Stage == chair.StageVote:
 		return i18n.T("agenda.item", s.floor.View().ItemNumber), i18n.T("vote.title")
+	case s.view.PresenterIsAbsent:
+		return i18n.T("chair.presenter_absent"), s.view.Presenting.PresenterName
 	case s.view.Presenting.PresenterName != "":
 		return i18n.T("reader.tab_presented"), s.view.Presenting.PresenterName
 	default:

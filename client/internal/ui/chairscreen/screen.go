@@ -89,6 +89,9 @@ func (s *Screen) Refresh() bool {
 	s.panel.refresh()
 	icon, title, help := s.placeholderContent()
 	s.placeholder.RebuildIfChanged([]any{title, help}, func() fyne.CanvasObject { return widget.EmptyState(icon, title, help, s.reportsButton()) })
+	if s.view.Status.ConnState == session.ConnLive {
+		s.shell.HideToastWithText(i18n.T("chair.offline"))
+	}
 	s.showMessages(before)
 	return !s.view.Exists || s.view.IsChair
 }

@@ -47,6 +47,8 @@ func (s *Screen) runStep(st chair.Step) {
 		s.shell.ShowCommandResult(s.services.Speakers.EndSpeech(s.meetingID, st.Person))
 	case st.Kind == chair.StepChooseQuestion:
 		s.openQuestions()
+	case st.Kind == chair.StepEnterTally:
+		s.openTally()
 	case st.Kind == chair.StepReviewConclusion:
 		s.links.OpenConclusion(s.meetingID, st.Item)
 	case st.Kind == chair.StepOpenSitting && !s.view.OpeningQuorum.IsMet():

@@ -245,8 +245,8 @@ func TestConsoleShowsTheQuestionThatIsBeingAnswered(t *testing.T) {
 	r := busySitting()
 	r.questions.Rows[0].BeingAnswered, r.questions.Rows[0].Text = true, "Bao giờ hoàn thành?"
 	s, _ := showConsole(t, r, theme.Options{Mode: theme.Light}, screentest.TabletSize)
-	if _, _, help := s.placeholderContent(); help != r.questions.Rows[0].Text {
-		t.Errorf("the page area says %q", help)
+	if _, title, _ := s.placeholderContent(); title != r.questions.Rows[0].Text {
+		t.Errorf("the page area says %q", title)
 	}
 	if rows, _ := s.rows(); !slices.ContainsFunc(rows, func(row widget.CardData) bool { return row.Subtitle == r.questions.Rows[0].Text }) {
 		t.Error("the question is not beside a presented page")
@@ -260,7 +260,7 @@ func TestConsoleShowsAllQuestionsThatAreAnsweredTogether(t *testing.T) {
 	second.ID, second.Text = "second", "Ở đâu?"
 	r.questions.Rows = append(r.questions.Rows, second)
 	s, _ := showConsole(t, r, theme.Options{Mode: theme.Light}, screentest.TabletSize)
-	if _, _, help := s.placeholderContent(); !strings.Contains(help, "Bao giờ?") || !strings.Contains(help, "Ở đâu?") {
-		t.Errorf("the page area says %q", help)
+	if _, title, _ := s.placeholderContent(); !strings.Contains(title, "Bao giờ?") || !strings.Contains(title, "Ở đâu?") {
+		t.Errorf("the page area says %q", title)
 	}
 }

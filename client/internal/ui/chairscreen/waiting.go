@@ -35,10 +35,13 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	add(len(s.announcements) > 0, true, icons.Bell, i18n.T("waiting.notices", len(s.announcements)), s.openAnnouncement)
 	add(vote.AnnouncedText != "", false, icons.Check, i18n.T("chair.last_result", vote.AnnouncedText), func() { s.votes.OpenVotePage(s.voteStatus().Announced) })
 	add(vote.Text != "", vote.IsBlocked, icons.Vote, vote.Text, func() { s.votes.OpenVotePage(s.voteStatus().Vote) })
-	if vote.Text != "" && (vote.IsBlocked || v.NextStep.Kind == chair.StepOpenVote || vote.HasResult && w.RequestsToSpeak == 0 || v.NextStep.Kind == chair.StepAnnounceResult) {
+	if vote.Text != "" && (vote.IsBlocked || v.NextStep.FollowsVoteQuestion() || vote.HasResult && w.RequestsToSpeak == 0 || v.NextStep.Kind == chair.StepAnnounceResult) {
 		const maxRunes = 200 // about seven lines
 		row := &rows[len(rows)-1]
 		row.Title, row.ShowChevron = display.Truncate(row.Title, maxRunes), false // the chair reads it aloud, so it is not clamped
+	}
+	if vote.Text != "" && !vote.IsBlocked && v.NextStep.Kind == chair.StepEnterTally {
+		rows[len(rows)-1].Subtitle = i18n.T("vote.chair.awaits_tally")
 	}
 	script, _ := s.services.Scripts.Script(s.meetingID, v.CurrentItem)
 	add(script != "", false, icons.ScrollText, i18n.T("script.title"), func() {
@@ -151,4 +154,13 @@ func (s *Screen) confirmLeavingItem(action string, leave func()) {
 func (s *Screen) includesRunningItem(i agenda.ItemRow) bool {
 	current, ok := s.currentItem()
 	return ok && (current.ID == i.ID || current.Parent == i.ID)
+}
+
+// openTally opens the form for the counts, or the vote's page if something must be corrected first.
+func (s *Screen) openTally() {
+	if vote := s.voteStatus(); vote.IsBlocked {
+		s.votes.OpenVotePage(vote.Vote)
+	} else {
+		s.votes.OpenTallyForm(vote.Vote)
+	}
 }

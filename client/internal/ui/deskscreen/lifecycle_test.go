@@ -179,3 +179,17 @@ func TestLifecycleScreenshots(t *testing.T) {
 	suite.TakeScreenshot(t, "cancelled", fakeAfterCancellation, wide, i18n.Vietnamese, light, nil)
 	suite.TakeScreenshot(t, "cancelled-notify-phone", fakeAfterCancellation, phone, i18n.Vietnamese, light, func(b harness) { b.ShowTab("desk.tab_invitation") })
 }
+
+func TestEndMovesWithTheStartUntilItIsEdited(t *testing.T) {
+	suite.Run(t, desktest.ReschedulableMeetingView(), func(b harness) {
+		b.PressMenuItem(pageMenu, i18n.T("schedule.move"))
+		start, end := b.TextFieldAt(3), b.TextFieldAt(4)
+		if start.SetText("14h"); end.Text() != "17:30" {
+			t.Errorf("the end is %q", end.Text())
+		}
+		end.SetText("16:00")
+		if start.SetText("13h30"); end.Text() != "16:00" {
+			t.Errorf("the typed end became %q", end.Text())
+		}
+	})
+}

@@ -68,7 +68,8 @@ func (v *correctionsPage) Draw() fyne.CanvasObject {
 func (v *correctionsPage) showAttendees() {
 	rows := make([]table.Row, len(v.view.Attendees))
 	for i, a := range v.view.Attendees {
-		rows[i] = table.Row{ID: string(a.ID), Cells: []table.Cell{{Text: a.Name}, {Text: i18n.Join("\n", stayText(a), correctionText(a.Correction))}}}
+		rows[i] = table.Row{ID: string(a.ID), Cells: []table.Cell{{Text: a.DistinctName(v.view.Attendees)},
+			{Text: i18n.Join("\n", stayText(a), correctionText(a.Correction))}}}
 	}
 	v.table.SetColumns(table.Column{Title: i18n.T("desk.column_name"), Width: 170, Stretch: 1, Wraps: true},
 		table.Column{Title: i18n.T("attendance.title"), Width: 170, Stretch: 1, Wraps: true})

@@ -31,7 +31,7 @@ type document struct {
 	isShown   func() bool
 	onRemoved func()
 	view      officialdocs.View
-	warnings  []string
+	warnings  []officialdocs.Warning
 	vacancies []officialdocs.Vacancy // of the whole meeting
 	scroll    *widget.Scroll         // of the details
 	pages     display.Reader         // nil if there is no file
@@ -73,10 +73,8 @@ func (v *document) load() any {
 	if v.pages != nil {
 		pages = v.pages.Model()
 	}
-	v.vacancies, v.warnings = v.Official.Vacancies(v.meetingID), nil
-	for _, w := range v.view.Warnings(v.Agenda.Meeting(v.meetingID).Items, v.UnsavedConclusions(v.meetingID), v.HasOutdatedTasks) {
-		v.warnings = append(v.warnings, i18n.T(w.Key, w.List))
-	}
+	v.vacancies = v.Official.Vacancies(v.meetingID)
+	v.warnings = v.view.Warnings(v.Agenda.Meeting(v.meetingID).Items, v.UnsavedConclusions(v.meetingID), v.HasOutdatedTasks)
 	return []any{v.view, v.warnings, v.vacancies, pages, v.documentState, i18n.CurrentLanguage()}
 }
 
@@ -176,8 +174,12 @@ func (v *document) buildNotices() []fyne.CanvasObject {
 	} else if v.view.IsRescheduled {
 		add(widget.BannerNotice, i18n.T("issuing.rescheduled"))
 	}
-	for _, warning := range v.warnings {
-		add(widget.BannerNotice, warning)
+	for _, w := range v.warnings {
+		label, open := "", (func())(nil)
+		if w.Conclusion != "" {
+			label, open = i18n.T("issuing.see_tasks"), func() { v.reloadWhenShown = true; v.OpenConclusion(v.meetingID, w.Conclusion) }
+		}
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T(w.Key, w.List), label, open))
 	}
 	if v.view.Outdated && v.view.Viewer.IsSecretary && v.failure != "" {
 		add(widget.BannerError, v.failure)

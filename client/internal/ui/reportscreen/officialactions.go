@@ -157,7 +157,11 @@ func (v *document) beforeSubmitting(f func()) {
 		v.afterSaving(f)
 		return
 	}
-	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("issuing.check_first"), HelpText: i18n.Join("\n\n", v.warnings...),
+	help := ""
+	for _, w := range v.warnings {
+		help = i18n.Join("\n\n", help, i18n.T(w.Key, w.List))
+	}
+	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("issuing.check_first"), HelpText: help,
 		YesLabel: i18n.T("issuing.submit_anyway"), NoLabel: i18n.T("common.cancel")}, func() { v.afterSaving(f) })
 }
 

@@ -168,3 +168,7 @@ func (f *Fake) MeetingTasks(string) ([]tasks.TaskRow, bool) { return f.OthersTas
 func (f *Fake) HasOutdatedTasks(_ string, item meeting.ItemID) bool {
 	return item == f.ItemWithOutdatedTasks
 }
+
+func (f *Fake) RevisionOf(t task.Task) tasks.TaskDraft {
+	return tasks.TaskDraft{Revises: t.ID, Description: t.Description, Assignee: t.Assignee.Person, DueDate: t.Due, Source: t.Source}
+}

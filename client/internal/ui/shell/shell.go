@@ -72,6 +72,7 @@ type Shell struct {
 	toast               *widget.Toast
 	toastTimer          *time.Timer
 	toastHasAction      bool
+	toastText           string
 	awaitedConfirmation *string         // see ShowSent
 	layers              *fyne.Container // the frame, the summary of notices, the tooltip and the ballot overlay
 	promptColumn        *fyne.Container // the footer and the prompts

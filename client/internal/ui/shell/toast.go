@@ -71,6 +71,7 @@ func (s *Shell) showToast(kind widget.BannerKind, text, actionLabel string, acti
 	banner := widget.NewBanner(kind, text, actionLabel, action)
 	s.HideToast()
 	s.toast.Show(banner)
+	s.toastText = text
 	duration := toastDuration
 	if s.toastHasAction = action != nil; s.toastHasAction {
 		duration = toastWithActionDuration
@@ -90,6 +91,13 @@ func (s *Shell) HideToast() {
 		s.toastTimer.Stop()
 		s.toast.Show(nil)
 		s.awaitedConfirmation = nil
+	}
+}
+
+// HideToastWithText removes the toast if it has the given text.
+func (s *Shell) HideToastWithText(text string) {
+	if s.toastText == text {
+		s.HideToast()
 	}
 }
 

@@ -60,6 +60,7 @@ type Services struct {
 
 // AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
+	Meeting(meetingID string) agenda.MeetingView
 	Meetings() agenda.MeetingsView
 }
 
@@ -95,6 +96,7 @@ type AssignService interface {
 	SuggestConclusionTasks(meetingID string, item meeting.ItemID) []tasks.TaskDraft
 	HasUnassignedTasks(meetingID string, item meeting.ItemID) bool
 	HasOutdatedTasks(meetingID string, item meeting.ItemID) bool
+	RevisionOf(t task.Task) tasks.TaskDraft
 	AssignTask(draft tasks.TaskDraft) (id task.ID, err error)
 	SubtaskAssignOptions(parent task.ID) tasks.AssignOptions
 	NewSubtask(parent task.ID) tasks.TaskDraft

@@ -3,6 +3,7 @@ package taskscreen
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -28,7 +29,7 @@ func (a *Area) openAssignTaskForm(draft tasks.TaskDraft) {
 	if g := v.loadCandidates(); draft.Assigner == "" && !g.CanAssignInOwnName && len(g.ChairsUserMayAssignFor) > 0 {
 		v.taskDraft.Assigner = g.ChairsUserMayAssignFor[0].ID
 	}
-	v.fieldsSetByUser.lead, v.fieldsSetByUser.due = draft.Assignee != "", draft.DueDate != "" && draft.Parent == "" // a date in a subtask's text overrides the inherited one
+	v.initialParse.lead, _, v.initialParse.due = a.Assign.ParseTaskSentence(draft.Description, draft.Source)
 	a.Shell.Push(v)
 	if draft.Description == "" {
 		a.Shell.Window.Canvas().Focus(v.Field.Focusable())
@@ -41,9 +42,13 @@ type assignTaskForm struct {
 	shell.PanelView
 	shell.TextFieldWithDraft
 	*Area
-	initialDraft     tasks.TaskDraft // the values with which the form was opened
-	taskDraft        tasks.TaskDraft
-	fieldsSetByUser  struct{ lead, due bool } // chosen by the user, so no longer parsed from the text
+	initialDraft    tasks.TaskDraft // the values with which the form was opened
+	taskDraft       tasks.TaskDraft
+	fieldsSetByUser struct{ lead, due bool } // chosen by the user, so no longer parsed from the text
+	initialParse    struct {                 // of the initial description; while the text agrees with it, the values of initialDraft apply
+		lead meeting.PersonID
+		due  string
+	}
 	candidates       tasks.AssignOptions
 	scroll           *widget.Scroll
 	detailsComponent *pane.Component
@@ -52,6 +57,9 @@ type assignTaskForm struct {
 func (v *assignTaskForm) Title() string {
 	if v.initialDraft.Parent != "" {
 		return i18n.T("task.do.part")
+	}
+	if v.initialDraft.Revises != "" {
+		return i18n.T("task.revise")
 	}
 	return i18n.T("task.give")
 }
@@ -76,6 +84,9 @@ func (v *assignTaskForm) loadCandidates() tasks.AssignOptions {
 func (v *assignTaskForm) draftStorageKey() string {
 	if v.initialDraft.Parent != "" {
 		return actionDraftStorageKey(v.initialDraft.Parent, "task.do.part")
+	}
+	if d := v.initialDraft; d.Revises != "" {
+		return actionDraftStorageKey(d.Revises, "task.revise/"+strconv.Itoa(d.Source.Conclusion))
 	}
 	return "task-new/" + v.initialDraft.Source.Meeting + "/" + string(v.initialDraft.Source.Item) + "/" + display.Truncate(v.initialDraft.Description, 40)
 }
@@ -106,6 +117,14 @@ func (v *assignTaskForm) Draw() fyne.CanvasObject {
 	if parent, exists := v.Tasks.Task(v.initialDraft.Parent); exists {
 		objects = append([]fyne.CanvasObject{widget.NewText(taskTitle(parent.Task), widget.StyleStrong.Colored(theme.SecondaryTextColor))}, objects...)
 	}
+	if old, exists := v.Tasks.Task(v.initialDraft.Revises); exists {
+		give.SetLabel(i18n.T("common.save"))
+		help := i18n.T("desk.proposed_instead", old.Description)
+		if old.Description == v.initialDraft.Description {
+			help = i18n.T("task.revise_help")
+		}
+		objects = append([]fyne.CanvasObject{widget.NewText(help, widget.StyleSecondary)}, objects...)
+	}
 	page := v.Shell.FormPage(v.scroll, objects, give)
 	v.parseDescription()
 	return page
@@ -114,6 +133,12 @@ func (v *assignTaskForm) Draw() fyne.CanvasObject {
 // parseDescription fills in the assignee, helpers and due date from the text, unless the user has chosen them.
 func (v *assignTaskForm) parseDescription() {
 	lead, helpers, due := v.Assign.ParseTaskSentence(v.Field.Text(), v.initialDraft.Source)
+	if v.initialDraft.Assignee != "" && (lead == "" || lead == v.initialParse.lead) {
+		lead, helpers = v.initialDraft.Assignee, slices.Clone(v.initialDraft.Helpers)
+	}
+	if due == v.initialParse.due && v.initialDraft.Parent == "" {
+		due = ""
+	}
 	if !v.fieldsSetByUser.lead {
 		isCandidate := func(id meeting.PersonID) bool { return indexOfPerson(v.candidates.People, id) >= 0 }
 		if v.taskDraft.Assignee = lead; !isCandidate(lead) {
@@ -158,7 +183,7 @@ func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
 		d.DueDate, v.fieldsSetByUser.due = due, true
 		v.Shell.Redraw()
 	}))
-	if len(v.candidates.ChairsUserMayAssignFor) > 0 {
+	if len(v.candidates.ChairsUserMayAssignFor) > 0 && d.Revises == "" {
 		objects = append(objects, v.assignerField())
 	}
 	return widget.Column(theme.Gap, objects...)
@@ -192,10 +217,14 @@ func (v *assignTaskForm) submit() {
 		return
 	}
 	v.Draft.Discard()
+	v.Shell.Pop()
+	if v.taskDraft.Revises != "" {
+		v.Shell.ShowSent(v.Agenda.Meetings().Status, "task.sent")
+		return
+	}
 	assignee := ""
 	if at := indexOfPerson(v.candidates.People, v.taskDraft.Assignee); at >= 0 {
 		assignee = v.candidates.People[at].Name
 	}
-	v.Shell.Pop()
 	v.Shell.ShowSent(v.Agenda.Meetings().Status, "task.given_to", assignee)
 }

@@ -60,19 +60,16 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 	if !r.IsApprover || r.IsFinished() {
 		return out, next
 	}
+	if r.NeedsRevision {
+		panel(i18n.T("task.conclusion_changed"), v.conclusionText(), v.reviseAction(),
+			taskAction{"task.do.withdraw", icons.X, v.newFormOpenHandler(withdrawTaskAction)})
+	}
 	if r.State == task.Submitted {
 		files = r.Result.Files
 		panel(i18n.T("task.judge", v.authorName(r.Result.By)), r.Result.Text,
 			taskAction{"task.confirm", icons.Check, func() { v.showCommandResult(a.Steps.ConfirmTaskComplete(r)) }},
 			taskAction{"task.return", icons.Undo2, v.newFormOpenHandler(returnResultAction)})
 		files = nil
-	}
-	no := func(w requestAwaitingDecision) taskAction {
-		return taskAction{"task.decline", icons.X, func() {
-			v.openForm(taskFormAction{labelTranslationKey: "task.decline", commentOptional: true, send: func(f *taskForm) error {
-				return a.Commands.SubmitTask(task.Decline{Ref: task.Ref{Task: v.id}, Request: w.ID, Text: f.comment()})
-			}})
-		}}
 	}
 	for _, w := range pendingRequests(r) {
 		switch who := v.authorName(w.By); w.eventKind {
@@ -83,11 +80,11 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 			if w.Due != "" {
 				until = display.FormatDueDate(w.Due)
 			}
-			panel(i18n.T(w.messageTranslationKey, who, until), w.Text, taskAction{"task.grant", icons.Check, func() { v.showCommandResult(a.Steps.SetTaskDeadline(v.id, w.Due, "")) }}, no(w))
+			panel(i18n.T(w.messageTranslationKey, who, until), w.Text, taskAction{"task.grant", icons.Check, func() { v.showCommandResult(a.Steps.SetTaskDeadline(v.id, w.Due, "")) }}, v.declineAction(w))
 		case task.ReassignRequested{}.Kind():
 			panel(i18n.T(w.messageTranslationKey, who, display.JoinWithDots(w.To.Name, w.To.Position)), w.Text, taskAction{"task.grant", icons.Check, func() {
 				v.showCommandResult(a.Commands.SubmitTask(task.Reassign{Ref: task.Ref{Task: v.id}, Step: tasks.NewStepID(), To: task.Party{Person: w.To.Person}}))
-			}}, no(w))
+			}}, v.declineAction(w))
 		}
 	}
 	if !r.Assignee.RemovedAt.IsZero() && !r.IsAssignee {
@@ -133,7 +130,10 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 	}
 	switch {
 	case r.State == task.Confirmed && r.IsApprover:
-		return nil, []taskAction{{"task.return", icons.Undo2, v.newFormOpenHandler(returnResultAction)}}
+		if r.NeedsRevision {
+			actions = []taskAction{v.reviseAction()}
+		}
+		return actions, []taskAction{{"task.return", icons.Undo2, v.newFormOpenHandler(returnResultAction)}}
 	case r.IsFinished():
 		return nil, nil
 	case r.IsAssignee && r.IsApprover: // the user is both assigner and assignee
@@ -159,4 +159,12 @@ func (v *taskPage) showCommandResult(err error) {
 	if err == nil {
 		v.Shell.ShowSent(v.data.Status, "task.sent")
 	}
+}
+
+func (v *taskPage) declineAction(w requestAwaitingDecision) taskAction {
+	return taskAction{"task.decline", icons.X, func() {
+		v.openForm(taskFormAction{labelTranslationKey: "task.decline", commentOptional: true, send: func(f *taskForm) error {
+			return v.Commands.SubmitTask(task.Decline{Ref: task.Ref{Task: v.id}, Request: w.ID, Text: f.comment()})
+		}})
+	}}
 }

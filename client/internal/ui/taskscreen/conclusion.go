@@ -74,3 +74,17 @@ func (a *Area) conclusionTaskCards(set tasksFromConclusion) (out []fyne.CanvasOb
 	}
 	return out
 }
+
+// conclusionText returns the current conclusion of the item that the task comes from.
+func (v *taskPage) conclusionText() string {
+	for _, i := range v.Agenda.Meeting(v.data.Row.Source.Meeting).Items {
+		if i.ID == v.data.Row.Source.Item {
+			return i.Conclusion.Text
+		}
+	}
+	return ""
+}
+
+func (v *taskPage) reviseAction() taskAction {
+	return taskAction{"task.revise", icons.Pencil, func() { v.openAssignTaskForm(v.Assign.RevisionOf(v.data.Row.Task)) }}
+}

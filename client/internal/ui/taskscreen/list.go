@@ -238,6 +238,9 @@ func taskChips(r tasks.TaskRow) []*widget.Chip {
 	for _, w := range pendingRequests(r) {
 		add(i18n.T(w.chipTranslationKey), waiting, w.icon)
 	}
+	if r.NeedsRevision {
+		add(i18n.T("task.needs_revision"), widget.ChipWaiting, icons.Pencil)
+	}
 	if r.CanTakeOver {
 		add(i18n.T("task.no_giver"), waiting, icons.Users)
 	}

@@ -25,6 +25,8 @@ import (
 type taskFormAction struct {
 	labelTranslationKey string
 	commentOptional     bool // the comment may be empty
+	commentIsReason     bool
+	initialComment      string
 	needsDate           bool
 	needsPerson         bool
 	send                func(f *taskForm) error
@@ -72,7 +74,11 @@ func returnResultAction(v *taskPage) taskFormAction {
 }
 
 func withdrawTaskAction(v *taskPage) taskFormAction {
-	return taskFormAction{labelTranslationKey: "task.do.withdraw", send: func(f *taskForm) error {
+	reason := ""
+	if v.data.Row.NeedsRevision {
+		reason = i18n.T("task.needs_revision")
+	}
+	return taskFormAction{labelTranslationKey: "task.do.withdraw", commentIsReason: true, initialComment: reason, send: func(f *taskForm) error {
 		return v.Commands.SubmitTask(task.Withdraw{Ref: task.Ref{Task: v.id}, Text: f.comment()})
 	}}
 }
@@ -152,8 +158,11 @@ func (f *taskForm) Draw() fyne.CanvasObject {
 		label := i18n.T("task.words")
 		if f.action.commentOptional {
 			label = i18n.T("task.words_if_any")
+		} else if f.action.commentIsReason || f.action.needsDate || f.action.needsPerson {
+			label = i18n.T("chair.reason")
 		}
 		text := input.NewTextArea(label, "", commentFieldLines)
+		text.SetText(f.action.initialComment)
 		text.OnSubmitted = func(string) { f.send() }
 		return text
 	})

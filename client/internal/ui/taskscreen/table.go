@@ -20,7 +20,7 @@ func (v *tasksPage) listedTasks() []tasks.TaskRow {
 		return slices.Concat(v.board.AssignedByUser, v.others)
 	}
 	waiting := slices.DeleteFunc(slices.Clone(v.board.AssignedByUser), func(r tasks.TaskRow) bool {
-		return !r.NeedsAction && !r.HasUnseenChange || slices.ContainsFunc(v.board.AssignedToUser, func(own tasks.TaskRow) bool { return own.ID == r.ID })
+		return !r.NeedsAction || slices.ContainsFunc(v.board.AssignedToUser, func(own tasks.TaskRow) bool { return own.ID == r.ID })
 	})
 	return append(waiting, v.board.AssignedToUser...)
 }

@@ -191,6 +191,11 @@ func (v *taskPage) historyRow(p tasks.HistoryEntry) fyne.CanvasObject {
 			about = i18n.T("task.due", display.FormatDueDate(p.Due))
 		}
 	}
+	if p.Kind == (task.Assigned{}).Kind() && p.Due != "" && p.Due != v.data.Row.Due {
+		about = display.JoinWithDots(about, i18n.T("task.due", display.FormatDueDate(p.Due)))
+	} else if p.Kind == (task.Amended{}).Kind() && p.Text != "" {
+		p.Text = i18n.T("desk.proposed_instead", p.Text)
+	}
 	if about != "" {
 		lines = append(lines, widget.NewText(about, widget.StyleBody))
 	}

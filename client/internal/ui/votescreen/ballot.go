@@ -229,6 +229,10 @@ func waitsForEndOfSitting(v votes.BallotView) bool {
 // showNextVote shows the first vote that needs the user's ballot or has an update for them.
 func (b *Ballot) showNextVote() {
 	for _, v := range b.ballotsByPriority() {
+		if v.IsManual {
+			b.updates.track(v)
+			continue
+		}
 		if state, over := b.statesOfDismissedVotes[v.VoteRef]; over && state == v.State && !v.MayVote {
 			continue
 		}

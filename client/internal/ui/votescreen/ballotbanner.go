@@ -17,16 +17,7 @@ func (b *Ballot) buildMinimizedBanner() *overlayPage {
 	v := b.view
 	open := func() { b.minimized = false; b.Refresh() }
 	text, action, icon, color := b.bannerContent()
-	limit := 160
-	if b.isNarrowerThan(420) {
-		limit = 60
-	}
-	if b.isNarrowerThan(240) && v.MayVote && !v.IsWrittenOpinion {
-		text = i18n.T("vote.pending_banner")
-	}
-	if r := []rune(text); len(r) > limit {
-		text = string(r[:limit-1]) + "…"
-	}
+	text, label := b.bannerLabel(text)
 	buttons := []fyne.CanvasObject{widget.NewButton(action, widget.ButtonTinted, open)}
 	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
 		b.timeLeftChip = followTimeLeft(newTimeLeftChip(), v.ClosesAt)
@@ -38,7 +29,7 @@ func (b *Ballot) buildMinimizedBanner() *overlayPage {
 	if !v.MayVote && !b.isUnsent() {
 		buttons = append(buttons, widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, b.dismiss))
 	}
-	line := widget.Row(12, 1, widget.NewIcon(icon, color, 28), b.withOrigin(widget.NewText(text, widget.StyleBody), fyne.TextAlignLeading))
+	line := widget.Row(12, 1, widget.NewIcon(icon, color, 28), label)
 	content, fill := widget.Column(8, line, widget.DialogButtons(buttons...)), theme.CardBackground
 	if (len(buttons) == 1 || v.UserRunsSitting && v.BallotState == votes.BallotCounted) && !b.isNarrowerThan(600) {
 		content = widget.Row(theme.Gap, 0, append([]fyne.CanvasObject{line}, buttons...)...)
@@ -91,4 +82,25 @@ func ballotOutcome(s votes.BallotState) string {
 		return i18n.T("vote.refused")
 	}
 	return ""
+}
+
+// bannerLabel shortens a text to fit the banner, and returns it with the object that shows it.
+func (b *Ballot) bannerLabel(text string) (string, fyne.CanvasObject) {
+	v := b.view
+	limit := 160
+	isCurrentResult := v.State == meeting.Announced && v.Item.IsCurrent && !v.UserInOtherSitting // it needs no origin
+	if b.isNarrowerThan(420) && !isCurrentResult || b.isNarrowerThan(240) {
+		limit = 60
+	}
+	if b.isNarrowerThan(240) && v.MayVote && !v.IsWrittenOpinion {
+		text = i18n.T("vote.pending_banner")
+	}
+	if r := []rune(text); len(r) > limit {
+		text = string(r[:limit-1]) + "…"
+	}
+	label := widget.NewText(text, widget.StyleBody)
+	if isCurrentResult {
+		return text, label
+	}
+	return text, b.withOrigin(label, fyne.TextAlignLeading)
 }

@@ -124,6 +124,9 @@ func (c *ChairPanel) statusBanners() (out []fyne.CanvasObject) {
 // voteSummary returns the status of a vote in one line.
 func voteSummary(vote votes.VoteRow) string {
 	parts := []string{i18n.T("vote.mode." + string(vote.Mode))}
+	if vote.IsManual {
+		parts = append(parts, resultview.ManualMethodLabel(vote.Mode))
+	}
 	switch {
 	case vote.Obstacle != "":
 		parts = append(parts, i18n.Refusal(string(vote.Obstacle)))
@@ -394,6 +397,8 @@ func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 		return step("vote.chair.pose", icons.Presentation, func() {
 			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.PoseVote{Item: vote.Item, Vote: vote.Vote}))
 		})
+	case isTallyNext(vote):
+		return step("vote.figures.enter", icons.Pencil, func() { c.OpenTallyForm(vote.VoteRef) })
 	case vote.CanOpen && vote.IsWrittenOpinion:
 		return step("vote.ahead.send", icons.Send, func() { c.openVote(vote) })
 	case vote.CanOpen:
@@ -402,7 +407,7 @@ func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 		return step("vote.chair.close", icons.Check, func() { c.confirmCloseVote(vote) })
 	case vote.CanAnnounce && vote.Result != nil:
 		return step("vote.chair.announce", icons.Tv, func() {
-			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.AnnounceVote{Item: vote.Item, Vote: vote.Vote}))
+			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.AnnounceVote{Item: vote.Item, Vote: vote.Vote, Recounts: vote.Recounts}))
 		})
 	}
 	return nil
@@ -442,7 +447,7 @@ func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 	add(vote.CanClose && vote.IsWrittenOpinion, "vote.ahead.close", widget.ButtonTinted, icons.Check, func() { c.confirmCloseVote(vote) })
 	add(vote.CanExtend && vote.IsWrittenOpinion, "vote.ahead.extend", widget.ButtonTinted, icons.Clock, func() { c.extendVote(vote) })
 	add(vote.CanExtend && !vote.IsWrittenOpinion, "vote.chair.extend", widget.ButtonTinted, icons.Clock, func() { c.extendVote(vote) })
-	add(vote.CanEnterTally, "vote.figures.enter", widget.ButtonTinted, icons.Pencil, func() { c.OpenTallyForm(vote.VoteRef) })
+	add(vote.CanEnterTally && !isTallyNext(vote), "vote.figures.enter", widget.ButtonTinted, icons.Pencil, func() { c.OpenTallyForm(vote.VoteRef) })
 	add(vote.CanCorrectTally, "vote.figures.correct", widget.ButtonTinted, icons.Pencil, func() { c.OpenTallyForm(vote.VoteRef) })
 	add(vote.CanAppointTellers, "vote.chair.tellers", widget.ButtonTinted, icons.Users, func() { c.openTellersForm(vote) })
 	add(vote.CanRepeat, repeatLabelKey(vote), widget.ButtonTinted, icons.RefreshCw, func() { c.repeatVote(vote.VoteRef, false) })

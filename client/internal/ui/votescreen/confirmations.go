@@ -64,7 +64,7 @@ func (c *ChairPanel) StepConfirmation(id meeting.VoteID) (confirmation widget.Co
 		switch {
 		case r.Vote != id:
 			continue
-		case r.State == meeting.QuestionDisplayed:
+		case r.State == meeting.QuestionDisplayed, r.State == meeting.Prepared && r.IsManual:
 			return openVoteConfirmation(r)
 		case r.State == meeting.AcceptingBallots && len(r.NotYetVoted) > 0:
 			return closeVoteConfirmation(r), true

@@ -198,6 +198,7 @@ func TestChairRunsAVote(t *testing.T) {
 		}
 		step("vote.chair.pose", voteRow(func(r *votes.VoteRow) { r.State, r.CanOpen = meeting.QuestionDisplayed, true }))
 		findAll[*widget.Card](canvas)[2].OnTapped()
+		uitest.TapText(canvas, i18n.T("attendance.left"))
 		step("vote.chair.open", openVoteRow())
 		if showsText(canvas, i18n.T("vote.option.approve")) {
 			t.Error("what was voted is told while it runs")

@@ -25,7 +25,7 @@ type fakeBallotActions struct {
 
 func (a *fakeBallotActions) ActiveBallots() []votes.BallotView {
 	return slices.DeleteFunc(slices.Clone(a.views), func(v votes.BallotView) bool {
-		return !v.MayVote && v.Obstacle == "" && v.BallotState != votes.BallotWaitingForConnection && v.BallotState != votes.BallotSending
+		return !v.IsManual && !v.MayVote && v.Obstacle == "" && v.BallotState != votes.BallotWaitingForConnection && v.BallotState != votes.BallotSending
 	})
 }
 

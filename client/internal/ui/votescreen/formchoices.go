@@ -67,6 +67,9 @@ func (v *voteForm) advancedSection() []fyne.CanvasObject {
 		out = append(out, v.buildAnswerSetSelector())
 	}
 	out = append(out, v.voterSection()...)
+	if len(v.allOnOffSettings()) == 0 {
+		return out
+	}
 	return append(out, v.buildOnOffSettings())
 }
 
@@ -159,6 +162,9 @@ type onOffSetting struct {
 }
 
 func (v *voteForm) allOnOffSettings() []onOffSetting {
+	if v.form.IsManual && !v.form.Template.IsWrittenOpinion() {
+		return nil
+	}
 	c, open := v.form.Settings, v.form.Mode != poll.Secret
 	return []onOffSetting{
 		{"vote.desk.changes", &c.AllowChanges, open},

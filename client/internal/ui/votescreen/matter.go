@@ -9,13 +9,17 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen/namelist"
+	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/text"
 )
 
 // templatesForPeople replace the form's first template when the vote turns out to be about people.
@@ -34,7 +38,9 @@ func (v *voteForm) kindSection() fyne.CanvasObject {
 		if usual, ok := templatesForPeople[all[i]]; ok && v.form.Template == meeting.TemplateResolution {
 			v.setTemplate(usual)
 		}
-		v.form.Kind = all[i]
+		if v.form.Kind = all[i]; v.form.Document == "" && v.form.IsAboutDraft() {
+			v.form.Document = onlyDraftResolution(v.secretaryPanel.item.Documents)
+		}
 		v.rebuild()
 	})
 	if chosen == "" {
@@ -43,16 +49,35 @@ func (v *voteForm) kindSection() fyne.CanvasObject {
 	return widget.Column(4, choice, widget.NewText(i18n.T("vote.kind_help."+string(chosen)), widget.StyleSecondary))
 }
 
+// onlyDraftResolution returns the document whose kind or title marks it as a draft resolution, or "" unless there is exactly one.
+func onlyDraftResolution(all []agenda.DocumentRow) meeting.DocumentID {
+	isDraft := func(name string) bool {
+		name = text.FoldedForm(name)
+		return strings.HasPrefix(name, "du thao nghi quyet") || strings.HasPrefix(name, "du thao nq")
+	}
+	drafts := slices.DeleteFunc(slices.Clone(all), func(d agenda.DocumentRow) bool { return !isDraft(d.Kind) && !isDraft(d.Title) })
+	if len(drafts) != 1 {
+		return ""
+	}
+	return drafts[0].ID
+}
+
 // matterSection names the vote's kind, text, tellers and options, who is recused or elected, and what keeps it from being opened.
 func matterSection(vote votes.VoteRow) (out []fyne.CanvasObject) {
 	var facts, tellers []string
 	if vote.Kind != "" {
 		facts = append(facts, i18n.T("vote.kind."+string(vote.Kind)))
 	}
+	if vote.IsManual {
+		facts = append(facts, resultview.ManualMethodLabel(vote.Mode))
+	}
 	if vote.TextTitle != "" {
 		facts = append(facts, vote.TextTitle+", "+i18n.T("vote.of_version", vote.TextVersion))
 	}
 	for _, p := range vote.Tellers {
+		if p.ID == vote.HeadTeller {
+			p.Name += " (" + i18n.T("vote.chair.head_teller") + ")"
+		}
 		tellers = append(tellers, p.Name)
 	}
 	if len(tellers) > 0 {
@@ -90,32 +115,47 @@ func repeatLabelKey(vote votes.VoteRow) string {
 	return "vote.chair.repeat"
 }
 
-// openTellersForm selects the participants who count the ballots.
+// openTellersForm selects the participants who count the ballots, and their head.
 func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
-	people, isChosen := c.actions.PossibleTellers(vote.VoteRef), map[meeting.PersonID]bool{}
+	people := c.actions.PossibleTellers(vote.VoteRef)
+	command := meeting.AppointTellers{Item: vote.Item, Vote: vote.Vote, Head: vote.HeadTeller}
+	isChosen, headField := map[meeting.PersonID]bool{}, pane.NewComponent()
 	for _, p := range vote.Tellers {
 		isChosen[p.ID] = true
 	}
-	rows := make([]namelist.Row, len(people))
-	for i, p := range people {
-		rows[i] = namelist.Row{Name: p.Name, Objects: func() []fyne.CanvasObject { return []fyne.CanvasObject{tellerCard(p, isChosen)} }}
-	}
-	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, func() {
-		command := meeting.AppointTellers{Item: vote.Item, Vote: vote.Vote}
+	update := func() {
+		var names []string
+		command.People = nil
 		for _, p := range people {
 			if isChosen[p.ID] {
-				command.People = append(command.People, p.ID)
+				command.People, names = append(command.People, p.ID), append(names, p.Name)
 			}
 		}
+		head := slices.Index(command.People, command.Head)
+		if head < 0 {
+			command.Head = ""
+		}
+		headField.RebuildIfChanged(command.People, func() fyne.CanvasObject {
+			ids, labels := append([]meeting.PersonID{""}, command.People...), append([]string{i18n.T("vote.chair.no_head_teller")}, names...)
+			return dropdown.New(i18n.T("vote.chair.head_teller"), dropdown.Labels(labels...), head+1, func(i int) { command.Head = ids[i] })
+		})
+	}
+	update()
+	rows := make([]namelist.Row, len(people))
+	for i, p := range people {
+		rows[i] = namelist.Row{Name: p.Name, Objects: func() []fyne.CanvasObject { return []fyne.CanvasObject{tellerCard(p, isChosen, update)} }}
+	}
+	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, func() {
 		c.stack.Back()
 		c.showCommandResult(c.commands.Submit(vote.Meeting, command))
 	})
-	c.stack.Push(pane.Page{IsPanel: c.isAtDesk, Object: pane.FormLayout(i18n.T("vote.chair.tellers"), func() { c.stack.Back() }, widget.DialogButtons(save),
+	footer := widget.Column(theme.Gap, headField.Object(), widget.DialogButtons(save))
+	c.stack.Push(pane.Page{IsPanel: c.isAtDesk, Object: pane.FormLayout(i18n.T("vote.chair.tellers"), func() { c.stack.Back() }, footer,
 		widget.NewText(i18n.T("vote.chair.tellers_help"), widget.StyleSecondary), namelist.New(4).Object(rows))})
 }
 
 // tellerCard returns a card that toggles the person's entry in isChosen.
-func tellerCard(p votes.EligibleVoter, isChosen map[meeting.PersonID]bool) (card *widget.Card) {
+func tellerCard(p votes.EligibleVoter, isChosen map[meeting.PersonID]bool, onChanged func()) (card *widget.Card) {
 	data := func() widget.CardData {
 		return widget.CardData{Badge: widget.Badge{Icon: icons.User, ShowsCheckMark: isChosen[p.ID]},
 			Title: p.Name, Subtitle: p.Position, Compact: true, Selected: isChosen[p.ID]}
@@ -123,6 +163,7 @@ func tellerCard(p votes.EligibleVoter, isChosen map[meeting.PersonID]bool) (card
 	return widget.NewCard(data(), func() {
 		isChosen[p.ID] = !isChosen[p.ID]
 		card.Set(data())
+		onChanged()
 	})
 }
 

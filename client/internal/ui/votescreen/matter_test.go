@@ -43,6 +43,8 @@ func TestAmendmentNeedsItsDraft(t *testing.T) {
 	tapButton(t, canvas, "vote.desk.add")
 	findAll[*input.TextField](canvas)[0].SetText("Bỏ Điều 3")
 	tapButton(t, canvas, "vote.kind.amendment")
+	tapCard(t, canvas, "Dự thảo Nghị quyết") // the only draft is preselected
+	tapCard(t, canvas, "Không gắn với tài liệu")
 	tapButton(t, canvas, "common.save")
 	wantCalls(t, o.calls)
 	tapCard(t, canvas, "Không gắn với tài liệu")
@@ -89,5 +91,18 @@ func TestMinimizedBallotReportsAnAnnulment(t *testing.T) {
 	b.Refresh()
 	if want := i18n.T("vote.state.annulled") + ": Thông qua chương trình"; !showsText(canvas, want) {
 		t.Errorf("the banner does not show %q", want)
+	}
+}
+
+func TestManualVoteAppearsOnDevicesOnlyWithItsResult(t *testing.T) {
+	announced := announcedBallot(largeResultRow(3).Result, votes.BallotListUnchecked)
+	d := &fakeBallotActions{views: []votes.BallotView{{VoteRef: announced.VoteRef, State: meeting.QuestionDisplayed, IsManual: true}}}
+	b, _ := showBallot(t, d, lightTheme, tabletSize)
+	if b.IsShown() {
+		t.Error("a ballot is shown")
+	}
+	d.views[0] = announced
+	if b.Refresh(); !b.IsShown() || b.IsModal() {
+		t.Error("the result is not shown as a banner")
 	}
 }

@@ -103,13 +103,18 @@ func (c *ChairPanel) presenceToggle(vote votes.VoteRow, voter votes.VoterRow) fu
 	if !vote.CanRecordAttendance {
 		return nil
 	}
-	mark := meeting.RecordPresence{People: []meeting.PersonID{voter.ID}, As: attendance.Left, Sitting: c.view.Sitting}
-	if voter.Absent {
-		mark.As = attendance.Present
+	mark := func(as attendance.Presence) func() {
+		return func() {
+			widget.IgnoreSecondTap() // it would record the opposite
+			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.RecordPresence{People: []meeting.PersonID{voter.ID}, As: as, Sitting: c.view.Sitting}))
+		}
 	}
-	return func() {
-		widget.IgnoreSecondTap() // it would record the opposite
-		c.showCommandResult(c.commands.Submit(vote.Meeting, mark))
+	if voter.Absent {
+		return mark(attendance.Present)
+	}
+	return func() { // the minutes list a person who has left as having attended
+		widget.ShowMenu(pane.CanvasOf(c.stack.Object()), widget.MenuItem{Icon: icons.LogOut, Label: i18n.T("attendance.left"), Run: mark(attendance.Left)},
+			widget.MenuItem{Icon: icons.X, Label: i18n.T("attendance.absent"), Run: mark(attendance.Absent)})
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -108,6 +109,9 @@ func (v *voteForm) rebuild() {
 		objects := append([]fyne.CanvasObject{v.templateSection(), v.kindSection()}, v.ruleSection()...)
 		if v.form.Template.NeedsOptions() {
 			objects = append(objects, widget.NewText(i18n.T("vote.desk.options"), widget.StyleSecondary))
+			if v.form.Template.IsAboutPeople() {
+				objects = append(objects, widget.NewText(i18n.T("vote.desk.person_help"), widget.StyleSecondary))
+			}
 			for _, o := range v.optionFields {
 				objects = append(objects, o)
 			}
@@ -120,7 +124,7 @@ func (v *voteForm) rebuild() {
 		if v.form.Template.IsWrittenOpinion() {
 			conduct = append(conduct, v.deadlineSection())
 		} else {
-			conduct = append(conduct, v.modeSection(), v.timeLimitSection())
+			conduct = append(conduct, v.modeSection(), v.methodSection())
 		}
 		conduct = slices.Concat(conduct, v.documentSection(), v.advancedSection())
 		return pane.EqualColumnsOrStack(24, 440, widget.Column(theme.Gap, objects...), widget.Column(theme.Gap, conduct...))
@@ -190,7 +194,23 @@ func (v *voteForm) modeSection() fyne.CanvasObject {
 		v.form.Mode, v.form.Settings = all[i], &choices
 		v.rebuild()
 	})
+	if v.form.IsManual { // the help describes what the devices show
+		return choice
+	}
 	return widget.Column(4, choice, widget.NewText(i18n.T("vote.desk.mode_help."+string(v.form.Mode)), widget.StyleSecondary))
+}
+
+// methodSection chooses between the devices, with their time limit, and a manual count.
+func (v *voteForm) methodSection() fyne.CanvasObject {
+	labels, chosen := []string{i18n.T("vote.method.devices"), resultview.ManualMethodLabel(v.form.Mode)}, 0
+	detail := v.timeLimitSection()
+	if v.form.IsManual {
+		chosen, detail = 1, widget.NewText(i18n.T("vote.method.manual_help"), widget.StyleSecondary)
+	}
+	return widget.Column(theme.Gap, labelledChoice(i18n.T("vote.desk.method"), labels, chosen, func(i int) {
+		v.form.IsManual = i == 1
+		v.rebuild()
+	}), detail)
 }
 
 // timeLimitSection offers the standard time limits, plus the current one if it differs.

@@ -42,7 +42,7 @@ func (c *ChairPanel) OpenAllVotes() {
 
 // canStartVote reports whether this user can now show the question of a live vote or open the vote.
 func canStartVote(vote votes.VoteRow) bool {
-	return (vote.CanShowQuestion || vote.CanOpen) && !vote.IsWrittenOpinion
+	return (vote.CanShowQuestion || vote.CanOpen || isTallyNext(vote)) && !vote.IsWrittenOpinion
 }
 
 // buildVoteList shows the votes in agenda order, grouped by item.
@@ -92,6 +92,9 @@ func (c *ChairPanel) buildVoteListRow(vote votes.VoteRow, timeLeft *widget.Chip)
 		add("vote.chair.pose", widget.ButtonTinted, icons.Presentation, func() {
 			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.PoseVote{Item: vote.Item, Vote: vote.Vote}))
 		})
+	}
+	if isTallyNext(vote) {
+		add("vote.figures.enter", widget.ButtonFilled, icons.Pencil, func() { c.OpenTallyForm(vote.VoteRef) })
 	}
 	if vote.CanOpen {
 		kind := widget.ButtonTinted

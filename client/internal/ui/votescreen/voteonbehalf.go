@@ -81,3 +81,7 @@ func (c *ChairPanel) OpenTallyForm(vote agenda.VoteRef) {
 	tallyform.Open(tallyform.Host{Stack: c.stack, IsPanel: c.isAtDesk, Commands: c.commands, Drafts: c.draftStore,
 		DraftKey: "figures/" + opinionDraftStorageKey(vote), OnSaved: func() { c.showCommandResult(nil) }}, view)
 }
+
+func isTallyNext(vote votes.VoteRow) bool {
+	return vote.IsManual && vote.CanEnterTally && vote.State == meeting.QuestionDisplayed
+}

@@ -43,6 +43,25 @@ func (b *meetingRecordBuilder) buildEntriesWithNotes(history []itemEvent, item m
 	}
 	out = append(out, loose...)
 	slices.SortStableFunc(out, func(a, b Entry) int { return a.At.Compare(b.At) })
+	return withUnansweredLast(out)
+}
+
+// withUnansweredLast moves each unanswered question behind the last answer of its sitting, so that no answer seems to be for it.
+func withUnansweredLast(entries []Entry) (out []Entry) {
+	lastAnswer := map[int]int{}
+	for i, e := range entries {
+		if e.Speech != nil && e.Speech.IsAnswer {
+			lastAnswer[e.Sitting] = i
+		}
+	}
+	var unanswered []Entry
+	for i, e := range entries {
+		if e.Question != nil && !e.Question.Answered && i < lastAnswer[e.Sitting] {
+			unanswered = append(unanswered, e)
+		} else if out = append(out, e); i == lastAnswer[e.Sitting] {
+			out, unanswered = append(out, unanswered...), nil
+		}
+	}
 	return out
 }
 

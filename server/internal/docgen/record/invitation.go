@@ -14,7 +14,7 @@ import (
 // first sitting opened or, if the meeting was rescheduled, the first sitting at the new time.
 type Invitation struct {
 	meeting.Description
-	// ReplacedStart is the start that the latest change replaced, or zero. The date of a further sitting replaces none.
+	// ReplacedStart is the latest start that was replaced, or zero. The date of a further sitting replaces none.
 	ReplacedStart time.Time
 	// Chair is the first person in order of precedence who may preside.
 	Chair Person
@@ -49,8 +49,8 @@ func BuildPlannedMeeting(s meeting.State) Meeting {
 // in s or in the latest state.
 func invitationOf(s, latest meeting.State) Invitation {
 	out := Invitation{Description: s.Description}
-	if r := s.Rescheduled; !r.Starts.Equal(s.Starts) && s.WasRescheduledBeforeOpening() {
-		out.ReplacedStart = r.Starts
+	if r := s.Rescheduled; !r.ReplacedStart.Equal(s.Starts) && s.WasRescheduledBeforeOpening() {
+		out.ReplacedStart = r.ReplacedStart
 	}
 	for _, p := range sortPeopleByPrecedence(s.People) {
 		switch {

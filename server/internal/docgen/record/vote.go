@@ -2,6 +2,7 @@ package record
 
 import (
 	"maps"
+	"slices"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/text"
@@ -21,7 +22,7 @@ type VoteSetting struct {
 	People map[meeting.PersonID]Person
 	// Document is the title of the document that the vote was about, or "".
 	Document string
-	// Tellers counted the ballots. They are in order of precedence.
+	// Tellers counted the ballots. Their head comes first, then the others in order of precedence.
 	Tellers []Person
 }
 
@@ -59,6 +60,9 @@ func (b *meetingRecordBuilder) voteSettings(item meeting.ItemID, sittings []Sitt
 			setting.Tellers = append(setting.Tellers, b.personAt(n, who))
 		}
 		text.SortPeople(setting.Tellers, func(p Person) (int, string, string) { return p.Order, p.Name, string(p.Person) })
+		if at := slices.IndexFunc(setting.Tellers, func(p Person) bool { return p.Person == v.HeadTeller }); at > 0 {
+			setting.Tellers = slices.Concat(setting.Tellers[at:at+1], setting.Tellers[:at], setting.Tellers[at+1:])
+		}
 		out[v.ID] = setting
 	}
 	return out

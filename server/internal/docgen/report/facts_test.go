@@ -146,7 +146,7 @@ func TestDocumentsReportEverythingThatHappenedToAnItem(t *testing.T) {
 			s.mustExecute("m4", meeting.AskQuestion{Item: "fee", Question: "q", To: "m3", Text: "Khi nào thu?"}, meeting.AskQuestion{Item: "fee", Question: "r", To: "m5", Text: "Ai thu?"})
 			s.mustExecute(chairman, meeting.CallQuestion{Item: "fee", Question: "q"})
 			s.note("Từ tháng ba")
-		}, []string{"minutes: Báo cáo đề án", "minutes: “Ai thu?”. Câu hỏi chưa được trả lời", "minutes: “Khi nào thu?”", "minutes: trả lời: Từ tháng ba"}},
+		}, []string{"minutes: Báo cáo đề án", "minutes: “Khi nào thu?”", "minutes: trả lời: Từ tháng ba", "minutes: “Ai thu?”. Câu hỏi chưa được trả lời"}},
 	})
 }
 
@@ -306,7 +306,7 @@ func TestDocumentsStateSecretAndRepeatedVotes(t *testing.T) {
 			plan.Poll.Options, plan.Poll.MaxChoices, plan.Poll.Rule.Seats = plan.Poll.Options[1:], 1, 1
 			s.mustExecute(secretary, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "again"}, meeting.PrepareVote{Item: "fee", Vote: "again", Plan: plan})
 			countByHand(s, "again", poll.ManualTally{Counts: []int{4, 2}})
-		}, []string{"resolution: Người trúng cử: Ông Giáp", "resolution: Bà Ất", "notice: Ông Giáp", "minutes: số phiếu thu được 07 (bảy); Bà Ất 04"}},
+		}, []string{"resolution: đối với: Ông Giáp", "resolution: Bà Ất", "notice: Ông Giáp", "minutes: số phiếu thu được 07 (bảy); Bà Ất: 04"}},
 		"the room rejects what a written poll passed": {func(s *meetingScript) {
 			s.vote("fee", "poll", meeting.TemplateWrittenOpinions, "Thông qua mức phí mới", "0000000")
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0011111")

@@ -153,7 +153,7 @@ func (s MeetingData) taskBlocks(item meeting.ItemID, conclusion string) (out []d
 // marks values that changed after the assignment, because readers take the notice as the decision of the meeting.
 func taskDetails(t task.Task) (out string) {
 	adjusted := map[bool]string{true: " (đã điều chỉnh sau khi giao)"}
-	if wasReassigned := len(t.FormerAssignees) > 0; wasReassigned || !t.DescriptionNamesParties() {
+	if wasReassigned := len(t.FormerAssignees) > 0; !t.DescriptionNamesParties() || wasReassigned && !t.RewordedSinceReassignment {
 		out = " Chủ trì" + adjusted[wasReassigned] + ": " + partyName(t.Assignee) + "."
 		var helpers []string
 		for _, p := range t.Helpers {

@@ -5,13 +5,12 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
-	"unicode/utf8"
 
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/text"
 )
 
 // itemPart returns the section of the minutes for one agenda item. The item's ID is the name of the section. The
@@ -242,6 +241,9 @@ func (s MeetingData) tellersText(v record.VoteSetting) string {
 	if len(v.Tellers) == 0 {
 		return ""
 	}
+	if v.Voting.HeadTeller != "" && len(v.Tellers) > 1 {
+		return "Trưởng ban kiểm phiếu: " + s.nameWithHonorific(v.Tellers[0]) + ". Ủy viên: " + s.joinPeople(v.Tellers[1:], "; ") + "."
+	}
 	return "Ban kiểm phiếu: " + s.joinPeople(v.Tellers, "; ") + "."
 }
 
@@ -333,6 +335,8 @@ func (s MeetingData) voteCounts(v record.Vote) []string {
 		for i, row := range w.resultRows() {
 			if v.Plan.Poll.Options[i].Label == "" { // an entered label may be a name
 				row.label = lowerFirst(row.label)
+			} else {
+				row.label += ":"
 			}
 			counts = append(counts, row.label+" "+formatCount(row.count))
 		}
@@ -376,11 +380,4 @@ func formatCount(n int) string {
 	return fmt.Sprintf("%02d (%s)", n, numberInWords(n))
 }
 
-// lowerFirst lower-cases the first letter for use inside a sentence, unless the text starts with several capitals.
-func lowerFirst(text string) string {
-	first, size := utf8.DecodeRuneInString(text)
-	if next, _ := utf8.DecodeRuneInString(text[size:]); unicode.IsUpper(next) {
-		return text
-	}
-	return string(unicode.ToLower(first)) + text[size:]
-}
+func lowerFirst(s string) string { return text.LowerFirst(s) }

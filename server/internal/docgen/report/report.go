@@ -105,6 +105,8 @@ func (v Vote) votingMethodText() string {
 		return "lấy ý kiến bằng văn bản"
 	case v.Voting.Cause == meeting.ClosedByManualTally && mode == poll.Secret:
 		return "bỏ phiếu kín bằng phiếu giấy"
+	case v.Voting.Plan.Manual && mode != poll.Secret:
+		return "công khai bằng giơ tay"
 	case v.Voting.Cause == meeting.ClosedByManualTally:
 		return "công khai, kiểm đếm trực tiếp"
 	}

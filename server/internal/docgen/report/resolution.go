@@ -22,7 +22,7 @@ func (s MeetingData) Resolution(matter meeting.Matter) decree30.Document {
 	last, question := matter.Deciding[len(matter.Deciding)-1], trimQuestion(matter.Deciding[0].Plan.Question)
 	body := cmp.Or(s.Office.Org.Bodies[s.Meeting.Body].Name, s.issuerName(official.Resolution))
 	out := decree30.Document{Title: "Nghị quyết: " + question, Author: s.Room, Created: s.documentTime(), Head: decree30.Head{Draft: true},
-		Kind: "NGHỊ QUYẾT", Subject: []string{ResolutionSubject(matter)}}
+		Kind: "NGHỊ QUYẾT", Subject: []string{matter.ResolutionSubject()}}
 	add := func(id string, isCentered bool, runs ...decree30.Run) {
 		out.Body = append(out.Body, decree30.BlockGroup{ID: id, Blocks: []decree30.Block{decree30.Text{Center: isCentered, Runs: runs}}})
 	}
@@ -40,15 +40,6 @@ func (s MeetingData) Resolution(matter meeting.Matter) decree30.Document {
 	add("last", false, decree30.Run{Text: "Điều 2. ", Bold: true},
 		decree30.Run{Text: "Các cơ quan, đơn vị và cá nhân liên quan chịu trách nhiệm thi hành Nghị quyết này./."})
 	return s.issue(official.Resolution, out, time.Time{})
-}
-
-// ResolutionSubject returns the line under the heading of MeetingData.Resolution. The matter must need a resolution.
-func ResolutionSubject(matter meeting.Matter) string {
-	plan := matter.Deciding[0].Plan
-	if len(matter.Winners) > 0 && matter.Kind == meeting.Election || len(plan.Poll.Grades) > 0 {
-		return "Về việc xác nhận kết quả " + lowerFirst(trimQuestion(plan.Question))
-	}
-	return trimQuestion(plan.Question)
 }
 
 // resolutionGround says how and on which days the matter was decided.
@@ -79,6 +70,9 @@ func articleText(matter meeting.Matter, question string) string {
 		return "Xác nhận kết quả “" + question + "” như sau:"
 	case len(winners) > 0 && matter.Kind == meeting.Election:
 		text := "Xác nhận kết quả “" + question + "”. Người trúng cử: " + strings.Join(winners, "; ") + "."
+		if strings.HasPrefix(question, "Bầu ") && !strings.Contains(plan.Question, "?") {
+			text = "Xác nhận kết quả " + lowerFirst(question) + " đối với: " + strings.Join(winners, "; ") + "."
+		}
 		if len(winners) < matter.Seats {
 			text += fmt.Sprintf(" Còn %d/%d vị trí chưa bầu được.", matter.Seats-len(winners), matter.Seats)
 		}

@@ -2,8 +2,8 @@ package report
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"phonghop/server/internal/docgen/record"
@@ -59,7 +59,7 @@ func (s MeetingData) nameWithHonorific(p record.Person) string {
 	case form == meeting.Comrade && !p.IsGuest():
 		name = "đồng chí " + p.Name
 	case form == meeting.Deputy && p.Member:
-		if name = "đại biểu " + p.Name; strings.EqualFold(p.FullPosition(), "đại biểu") {
+		if name = "đại biểu " + p.Name; plainDeputy.MatchString(p.FullPosition()) {
 			return name
 		}
 	}
@@ -116,3 +116,6 @@ func (s MeetingData) formatEnd(from, to time.Time) string {
 	}
 	return s.formatDateTime(to)
 }
+
+// plainDeputy matches a position that only repeats the form of address "đại biểu".
+var plainDeputy = regexp.MustCompile(`(?i)^đại biểu( (hđnd|hội đồng nhân dân)( xã| phường)?)?$`)

@@ -46,6 +46,9 @@ func (v Vote) tellerSignatures(tellers []record.Person) []decree30.Block {
 	table := decree30.Table{IsForSigning: true,
 		Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Họ và tên", Width: 80}, {Title: "Ký tên", Width: 70}}}
 	for n, p := range tellers {
+		if p.Person == v.Voting.HeadTeller {
+			p.Name += " (Trưởng ban)"
+		}
 		table.Rows = append(table.Rows, []string{strconv.Itoa(n + 1), p.Name, ""})
 	}
 	return []decree30.Block{decree30.Heading{Text: "Xác nhận của Ban kiểm phiếu", Level: 2},
@@ -75,7 +78,11 @@ func (v Vote) protocol() decree30.Document {
 
 // verdictBlocks states the result, and what has affected it since.
 func (v Vote) verdictBlocks() []decree30.Block {
-	out := []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: v.resultSentence(v.Result) + ".", Bold: true}}}}
+	runs := []decree30.Run{{Text: v.resultSentence(v.Result) + ".", Bold: true}}
+	if v.Voting.IsManual() && v.tellers == "" { // this paragraph may be alone on the page of the signatures
+		runs = slices.Insert(runs, 0, decree30.Run{Text: "Về nội dung “" + trimQuestion(v.Voting.Plan.Question) + "”. "})
+	}
+	out := []decree30.Block{decree30.Text{Runs: runs}}
 	if v.Result.NeedsConfirmation && v.Voting.State == meeting.Tallied {
 		out = append(out, decree30.Paragraph("Kết quả trên là đề nghị, có hiệu lực khi chủ tọa xác nhận."))
 	}
@@ -99,7 +106,11 @@ func (v Vote) contextBlocks() []decree30.Block {
 	if v.Place != "" && !x.Plan.InAdvance {
 		out = append(out, decree30.Paragraph("Địa điểm: "+v.Place+"."))
 	}
-	return append(out, decree30.Paragraph(v.terms("Phiên họp: ")+v.Meeting+"."), decree30.Paragraph("Nội dung "+v.Number+": "+v.Item+"."),
+	title := v.Meeting
+	if label := v.terms("Phiên họp"); !strings.HasPrefix(title, label) {
+		title = label + ": " + title
+	}
+	return append(out, decree30.Paragraph(title+"."), decree30.Paragraph("Nội dung "+v.Number+": "+v.Item+"."),
 		decree30.Paragraph("Hình thức: "+capitalize(v.votingMethodText())+"."), decree30.Paragraph(v.translatePhrase(v.Result.Rule.SourcePhrase())+"."))
 }
 
@@ -128,7 +139,13 @@ func (v Vote) attendanceBlocks() []decree30.Block {
 func (v Vote) joinNames(who []meeting.PersonID) string {
 	names := make([]string, 0, len(who))
 	for _, id := range v.byPrecedence(who) {
-		names = append(names, v.name(id))
+		name := v.name(id)
+		for other, p := range v.People {
+			if position := v.People[id].FullPosition(); other != id && p.Name == name && position != "" {
+				name += " (" + position + ")"
+			}
+		}
+		names = append(names, name)
 	}
 	return strings.Join(names, ", ")
 }

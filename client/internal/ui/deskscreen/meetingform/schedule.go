@@ -2,6 +2,7 @@ package meetingform
 
 import (
 	"strings"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -135,6 +136,7 @@ func (d *DetailsForms) OpenRescheduleForm(onRescheduled func()) {
 	f.DismissLabel = i18n.T("common.back")
 	reason := addReasonInput(f)
 	x := addScheduleInputs(d.forms, f, old)
+	x.keepDuration(old)
 	f.OnModelChange = x.watchConflicts(d.forms, d.meeting.ID, d.meeting.ID)
 	f.Save = func() error {
 		m, ok := x.readSchedule()
@@ -158,4 +160,19 @@ func (d *DetailsForms) OpenRescheduleForm(onRescheduled func()) {
 	f.Open(i18n.T("schedule.move"), i18n.T("schedule.move_submit"), widget.NewText(d.meeting.View.Title, widget.StyleHeading),
 		pane.EqualColumnsOrStack(theme.Gap, 320, reason.Object(), x.place.Object()), x.timeFields(), x.conflicts.Object(), widget.NewWrappingRow(theme.Gap, noDate),
 		widget.NewText(i18n.T("schedule.move_help"), widget.StyleSecondary))
+}
+
+// keepDuration moves the end of a one-day meeting with its start, until the user edits the end.
+func (x *meetingFields) keepDuration(old admin.MeetingForm) {
+	proposed := form.FormatTimeOfDay(old.Ends)
+	previous := x.startTime.Field.OnChanged
+	x.startTime.Field.OnChanged = func(text string) {
+		previous(text)
+		minutes, ok := form.ParseTimeOfDay(x.startTime.Value())
+		end := time.Duration(minutes)*time.Minute + old.Ends.Sub(old.Starts)
+		if ok && !old.Ends.IsZero() && x.lastDay.Value() == "" && x.endTime.Value() == proposed && end < 24*time.Hour {
+			proposed = time.Time{}.Add(end).Format("15:04")
+			x.endTime.Field.SetText(proposed)
+		}
+	}
 }

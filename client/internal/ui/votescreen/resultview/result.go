@@ -102,7 +102,11 @@ func buildOptionCountLines(result votes.VoteResult, largeText bool) []fyne.Canva
 		head = append(head, widget.NewText(strconv.Itoa(o.VoteCount), figure))
 		lines = append(lines, widget.Column(4, widget.Row(10, stretch, head...), bar))
 	}
-	turnout := widget.NewText(i18n.T("vote.turnout", result.BallotCount+result.InvalidCount, result.VoterCount), widget.StyleSecondary)
+	turnoutKey := "vote.turnout"
+	if result.IsManual {
+		turnoutKey = "vote.turnout_manual"
+	}
+	turnout := widget.NewText(i18n.T(turnoutKey, result.BallotCount+result.InvalidCount, result.VoterCount), widget.StyleSecondary)
 	return []fyne.CanvasObject{widget.Column(12, append(lines, turnout)...)}
 }
 
@@ -190,4 +194,12 @@ func ModeChip(m poll.Mode) fyne.CanvasObject {
 		return chip.WithIcon(icons.Lock)
 	}
 	return chip.WithIcon(icons.Users)
+}
+
+// ManualMethodLabel names the way in which a vote is held without devices.
+func ManualMethodLabel(mode poll.Mode) string {
+	if mode == poll.Secret {
+		return i18n.T("vote.method.paper")
+	}
+	return i18n.T("vote.method.hands")
 }

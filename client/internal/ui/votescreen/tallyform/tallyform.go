@@ -62,7 +62,11 @@ func Open(host Host, view votes.ManualTallyView) {
 	if view.IsCorrection {
 		title, yes = "vote.figures.correct", "vote.figures.correct"
 	}
-	objects := []fyne.CanvasObject{widget.NewText(view.Question, widget.StyleCardTitle), widget.NewText(i18n.T("vote.figures.there", view.PresentCount), widget.StyleSecondary)}
+	present := i18n.T("vote.figures.there", view.PresentCount-view.LeftCount)
+	if view.LeftCount > 0 {
+		present += ". " + i18n.T("vote.figures.left", view.LeftCount)
+	}
+	objects := []fyne.CanvasObject{widget.NewText(view.Question, widget.StyleCardTitle), widget.NewText(present, widget.StyleSecondary)}
 	if view.Method == poll.Grade {
 		objects = slices.Concat(objects, f.ballotFields(), f.layOutGradeFields())
 	} else {

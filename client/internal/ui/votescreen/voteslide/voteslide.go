@@ -67,6 +67,9 @@ func projectorContent(v votes.VoteOnProjector, sizeIndex, slideIndex int, timeLe
 		title = i18n.T("vote.title")
 	}
 	chips := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading.Colored(theme.AccentColor)), resultview.ModeChip(v.Mode)}
+	if v.IsManual {
+		chips = append(chips, widget.NewChip(resultview.ManualMethodLabel(v.Mode), widget.ChipNeutral))
+	}
 	if v.EarlierRounds > 0 {
 		chips = append(chips, widget.NewChip(i18n.T("vote.round", v.EarlierRounds+1), widget.ChipNeutral))
 	}
