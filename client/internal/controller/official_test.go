@@ -132,6 +132,11 @@ func TestMinutesFromClosingToIssued(t *testing.T) {
 
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.RecordConclusion{Item: m.item, Text: "Thống nhất báo cáo."}))
 	secretary.waitForMinutes(m.id, "the outdated submission", func(v officialdocs.View) bool { return v.Outdated && v.MainActions[0] == officialdocs.ActionSubmit })
+	secretary.waitFor("the request to submit again", func() bool {
+		return slices.ContainsFunc(secretary.Official.Inbox(), func(e officialdocs.InboxEntry) bool {
+			return e.Step == official.StepSubmit && e.State == official.Submitted
+		})
+	})
 	expectErrorCode(t, awaitError(func(done func(error)) { chair.Official.Approve(v.Target, done) }), "official_outdated")
 	marks := chair.markOfficial(v.Target)
 	chair.mustSucceed(chair.Official.Return(v.Target, "Trình bản có kết luận", marks...))

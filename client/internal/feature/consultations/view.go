@@ -147,7 +147,8 @@ func BuildView(c agenda.MeetingContext) View {
 		out.Deadline = meeting.ConsultationDeadline(c.View.Roster.DaysOff, c.Now, out.Workdays)
 	}
 	out.IsSecretary, out.IsLeader = me.HasRole(meeting.Secretary), me.HasRole(meeting.Chair)
-	out.IsAsked = me.Member && !out.Sent.At.IsZero() && content.RecusalReason(c.Me) == ""
+	hasOpened := slices.ContainsFunc(content.Votes, func(v meeting.Voting) bool { return !v.Opened.IsZero() }) // in another stream than Sent
+	out.IsAsked = me.Member && !out.Sent.At.IsZero() && hasOpened && content.RecusalReason(c.Me) == ""
 	out.AcceptsAnswers, out.HasAnswered, out.IsUnsent = s.AcceptsAnswers(c.CalendarTime()), s.HasAnswered(c.Me), hasUnsentCommand(c)
 	out.Answer, _ = s.Inboxes[c.Me].Answers.Find(c.Me, false)
 	out.LateAnswer, _ = s.Inboxes[c.Me].Answers.Find(c.Me, true)
@@ -194,7 +195,9 @@ func hasUnsentCommand(c agenda.MeetingContext) bool {
 	return slices.ContainsFunc(c.View.Outbox, func(p replica.OutboxCommand) bool {
 		name, _ := protocol.ParseStream(p.Stream)
 		switch p.Command.(type) {
-		case meeting.AnswerConsultation, meeting.SubmitConsultation, meeting.SendConsultation:
+		case meeting.SubmitConsultation, meeting.SendConsultation: // the events may arrive before the acknowledgement
+			return name.Meeting == c.ID && !p.Acknowledged && c.State.Consultation.Sent.At.IsZero()
+		case meeting.AnswerConsultation:
 			return name.Meeting == c.ID && !p.Acknowledged
 		}
 		return false

@@ -21,9 +21,11 @@ type InboxEntry struct {
 	until time.Time
 }
 
-// Inbox lists the documents of this room that need the user's action, the latest meeting first. It uses only the meeting
-// list, so the meetings need not be subscribed. It omits erased files.
-func (svc *Service) Inbox() []InboxEntry { return svc.entries(true) }
+// Inbox lists the documents of this room that need the user's action, the latest meeting first. It uses the meeting
+// list, so the meetings need not be subscribed. It omits erased files. The outdated submissions of subscribed meetings come first.
+func (svc *Service) Inbox() []InboxEntry {
+	return append(svc.outdatedSubmissions(), svc.entries(true)...)
+}
 
 // Issued is like Inbox for the documents that the user may read, the last issued first. Those that a signer from outside
 // the meeting waits for come last.

@@ -23,6 +23,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
 
@@ -30,8 +31,9 @@ import (
 type Service struct {
 	device device.Host
 
-	mu     sync.Mutex
-	cached *cachedStatus // of the document that was viewed last, or nil
+	mu          sync.Mutex
+	cached      *cachedStatus // of the document that was viewed last, or nil
+	submissions map[Target]*submissionCheck
 }
 
 // cachedStatus holds the facts about a document that only the server knows.
@@ -41,6 +43,7 @@ type cachedStatus struct {
 	document  official.Document       // the device's state when the request started
 	notice    protocol.OfficialNotice // likewise, if the device does not have the meeting
 	remarks   int                     // likewise, their number on a secretary's device; marks may arrive after the return
+	tasks     task.List               // likewise; a notice prints them
 	stale     bool
 	status    protocol.OfficialStatus
 	errorCode string
@@ -48,11 +51,12 @@ type cachedStatus struct {
 
 // New creates the service and registers its hooks with d.
 func New(d device.Host) *Service {
-	svc := &Service{device: d}
+	svc := &Service{device: d, submissions: map[Target]*submissionCheck{}}
 	d.AddHooks(device.FeatureHooks{OnLoginStart: func(*device.Login) {
 		svc.mu.Lock()
 		defer svc.mu.Unlock()
 		svc.cached = nil
+		clear(svc.submissions)
 	}})
 	return svc
 }
@@ -113,8 +117,9 @@ func (svc *Service) lookUpStatus(c agenda.MeetingContext, ref meeting.OfficialRe
 	switch {
 	case !isInSync(c.View) || !isReceived && c.State.OfficialViewer(c.Me, ref) == official.Viewer{}:
 		svc.cached.stale = true
-	case svc.cached.stale || notice != svc.cached.notice || remarks != svc.cached.remarks || !reflect.DeepEqual(document, svc.cached.document):
-		fetch = &cachedStatus{meetingID: c.ID, ref: ref, document: document, notice: notice, remarks: remarks, status: svc.cached.status}
+	case svc.cached.stale || notice != svc.cached.notice || remarks != svc.cached.remarks || !reflect.DeepEqual(document, svc.cached.document),
+		ref.Type == official.Notice && !svc.cached.tasks.SharesStorageWith(c.View.Tasks):
+		fetch = &cachedStatus{meetingID: c.ID, ref: ref, document: document, notice: notice, remarks: remarks, tasks: c.View.Tasks, status: svc.cached.status}
 		svc.cached = fetch
 	}
 	return *svc.cached, fetch

@@ -74,3 +74,16 @@ func (c meetingContext) fillDocument(out *View) {
 	out.HasNewerVersion = d.LatestVersion().Number > shown.Number
 	out.HasPreviousPage, out.HasNextPage = out.Page > 1, out.Page < out.PageCount
 }
+
+// BackToPresenterLabelKeys returns the translation keys and arguments for the button that resumes following.
+func (v View) BackToPresenterLabelKeys() (long, short string, args []any) {
+	switch at := v.Presenting.Position; {
+	case v.Presenting.UserIsPresenter:
+		return "reader.present_from", "reader.present_from_short", []any{at.Place.Page}
+	case at == v.Position: // writing has paused following
+		return "reader.follow_again", "reader.follow_again_short", nil
+	case v.IsInPresentedDocument:
+		return "reader.back_to_presenter", "reader.back_short", []any{at.Place.Page}
+	}
+	return "reader.back_to_other", "reader.back_to_other_short", nil
+}

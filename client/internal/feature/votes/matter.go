@@ -25,9 +25,10 @@ type VoteInMatter struct {
 	// IsReplaced is true if a further round counts instead of this announced vote.
 	IsReplaced bool
 	// Obstacle is what must be corrected before the vote can be opened, or "".
-	Obstacle   meeting.Code
-	Tellers    []EligibleVoter
-	HeadTeller meeting.PersonID // one of Tellers, or ""
+	Obstacle          meeting.Code
+	Tellers           []EligibleVoter
+	HeadTeller        meeting.PersonID // one of Tellers, or ""
+	AbsentTellerNames []string
 	// RecusedNames lists those who have a conflict of interest.
 	RecusedNames []string
 	// CanAnnul is true even if later votes prevent it, so that the refusal can explain the next step.
@@ -53,6 +54,9 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll p
 	}
 	for _, who := range c.sortByPrecedence(slices.Clone(v.Tellers)) {
 		out.Tellers = append(out.Tellers, EligibleVoter{ID: who, Name: c.PersonName(who)})
+		if !c.State.IsPresent(who) {
+			out.AbsentTellerNames = append(out.AbsentTellerNames, c.PersonName(who))
+		}
 	}
 }
 

@@ -277,13 +277,8 @@ func (r *Page) backToPresenter() {
 }
 
 func (r *Page) backToPresenterLabels() (long, short string) {
-	switch at := r.readerView.Presenting.Position; {
-	case at == r.readerView.Position: // writing has paused following
-		return i18n.T("reader.follow_again"), i18n.T("reader.follow_again_short")
-	case r.readerView.IsInPresentedDocument:
-		return i18n.T("reader.back_to_presenter", at.Place.Page), i18n.T("reader.back_short", at.Place.Page)
-	}
-	return i18n.T("reader.back_to_other"), i18n.T("reader.back_to_other_short")
+	longKey, shortKey, args := r.readerView.BackToPresenterLabelKeys()
+	return i18n.T(longKey, args...), i18n.T(shortKey, args...)
 }
 
 // presenterStatusText tells the presenter what the audience currently sees.

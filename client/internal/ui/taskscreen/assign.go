@@ -136,7 +136,7 @@ func (v *assignTaskForm) parseDescription() {
 	if v.initialDraft.Assignee != "" && (lead == "" || lead == v.initialParse.lead) {
 		lead, helpers = v.initialDraft.Assignee, slices.Clone(v.initialDraft.Helpers)
 	}
-	if due == v.initialParse.due && v.initialDraft.Parent == "" {
+	if due == v.initialParse.due && v.initialDraft.Revises != "" {
 		due = ""
 	}
 	if !v.fieldsSetByUser.lead {

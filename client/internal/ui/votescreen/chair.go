@@ -129,7 +129,7 @@ func voteSummary(vote votes.VoteRow) string {
 	}
 	switch {
 	case vote.Obstacle != "":
-		parts = append(parts, i18n.Refusal(string(vote.Obstacle)))
+		parts = append(parts, obstacleText(vote))
 	case vote.State == meeting.Prepared || vote.State == meeting.QuestionDisplayed:
 		if n, known := countConnectedVoters(vote); known && !vote.IsWrittenOpinion {
 			parts = append(parts, i18n.T("vote.chair.ready", n, len(vote.Electors)))

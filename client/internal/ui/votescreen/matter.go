@@ -98,13 +98,25 @@ func matterSection(vote votes.VoteRow) (out []fyne.CanvasObject) {
 	}
 	switch {
 	case vote.Obstacle != "":
-		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.Refusal(string(vote.Obstacle)), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerNotice, obstacleText(vote), "", nil))
 	case vote.State == meeting.Annulled:
 		out = append(out, widget.NewText(i18n.T("vote.chair.cancel_reason")+": "+vote.Reason, widget.StyleStrong))
 	case !vote.Elected.Empty():
 		out = append(out, widget.NewText(translatePhrase(vote.Elected), widget.StyleStrong))
 	}
 	return out
+}
+
+// obstacleText states why a vote cannot be opened.
+func obstacleText(vote votes.VoteRow) string {
+	if vote.Obstacle == meeting.TellerIneligible && len(vote.AbsentTellerNames) > 0 {
+		return i18n.T("vote.chair.tellers_absent", strings.Join(vote.AbsentTellerNames, ", "))
+	}
+	return i18n.Refusal(string(vote.Obstacle))
+}
+
+func hasVacantSeats(vote votes.VoteRow) bool {
+	return vote.CanRepeat && vote.Kind == meeting.Election && vote.State == meeting.Announced
 }
 
 // repeatLabelKey returns the translation key of the button that prepares the next round.
@@ -125,11 +137,15 @@ func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
 	}
 	update := func() {
 		var names []string
+		wasEmpty := len(command.People)+len(vote.Tellers) == 0
 		command.People = nil
 		for _, p := range people {
 			if isChosen[p.ID] {
 				command.People, names = append(command.People, p.ID), append(names, p.Name)
 			}
+		}
+		if wasEmpty && len(command.People) == 1 { // the head is usually named first
+			command.Head = command.People[0]
 		}
 		head := slices.Index(command.People, command.Head)
 		if head < 0 {

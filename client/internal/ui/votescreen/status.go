@@ -16,7 +16,9 @@ type Status struct {
 	Text string
 	// IsBlocked means that the vote cannot be opened. Text then says why.
 	IsBlocked bool
-	HasResult bool // Text is the result
+	// HasVacantSeats means that an election can go to a further round.
+	HasVacantSeats bool
+	HasResult      bool // Text is the result
 	// ClosesAt is zero unless the vote is open and has a time limit. It is on the device's clock.
 	ClosesAt time.Time
 	// Turnout is the share of the voters who have voted. It is 0 unless a vote of the sitting is open.
@@ -40,7 +42,7 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 	if vote.Vote == "" {
 		vote = latest
 	}
-	s := Status{Vote: vote.VoteRef, Text: vote.Question}
+	s := Status{Vote: vote.VoteRef, Text: vote.Question, HasVacantSeats: hasVacantSeats(vote)}
 	if vote.State == meeting.Prepared && latest.State == meeting.Announced && latest.Result != nil {
 		s.Announced, s.AnnouncedText = latest.VoteRef, translatePhrase(latest.Result.Sentence)
 	}
@@ -59,7 +61,7 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 			s.Text = i18n.JoinWithDots(s.Text, i18n.N("vote.chair.loading_count", vote.LoadingCount))
 		}
 	case vote.Obstacle != "":
-		s.Text, s.IsBlocked = i18n.Refusal(string(vote.Obstacle)), true
+		s.Text, s.IsBlocked = obstacleText(vote), true
 	case vote.Result != nil:
 		s.Text, s.HasResult = translatePhrase(vote.Result.Sentence), true
 	}
