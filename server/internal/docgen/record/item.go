@@ -220,7 +220,7 @@ func (h *itemHistory) setState(to meeting.ItemState, next itemEvent) {
 }
 
 // placeQuestion puts a question at the end of the item's history. This happens when the question is asked, and again
-// when the chair calls it. If the person who must answer is speaking at that moment, the rest of their speech is
+// when the chair calls it. If the person who must answer is speaking when it is called, the rest of their speech is
 // recorded after the question.
 func (b *meetingRecordBuilder) placeQuestion(item meeting.ItemID, id floor.QuestionID, next itemEvent) {
 	h, f := b.item(item), b.state.Contents[item].Floor
@@ -234,6 +234,7 @@ func (b *meetingRecordBuilder) placeQuestion(item meeting.ItemID, id floor.Quest
 	}
 	h.entries = append(slices.DeleteFunc(h.entries, func(x itemEvent) bool { return x.question == id && x.sitting == next.sitting }), question)
 	switch {
+	case q.State == floor.Asked: // the speaker has not been asked to answer it
 	case f.Speech.Person == q.To:
 		next.speaker, next.continuesInterruptedSpeech, next.isAnswer = q.To, true, q.State == floor.CalledForAnswer
 		h.entries = append(h.entries, next)

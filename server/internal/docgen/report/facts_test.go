@@ -140,6 +140,13 @@ func TestDocumentsReportEverythingThatHappenedToAnItem(t *testing.T) {
 			s.mustExecute(deputy, setItem("fee", meeting.Done), meeting.PassChair{To: chairman})
 			s.conclude("fee", "Đồng ý.", true)
 		}, []string{"minutes: Kết luận của đồng chí Trần Thị An", "notice: Kết luận của chủ tọa", "notice: Kết luận của đồng chí Trần Thị An"}},
+		"a question arrives while its addressee answers another": {func(s *meetingScript) {
+			s.open(sevenMembers...).mustExecute(chairman, meeting.EnableQuestions{On: true})
+			s.mustExecute("m4", meeting.AskQuestion{Item: "fee", Question: "q", To: "m3", Text: "Khi nào thu?"})
+			s.mustExecute(chairman, meeting.CallQuestion{Item: "fee", Question: "q"})
+			s.mustExecute("m5", meeting.AskQuestion{Item: "fee", Question: "r", To: "m3", Text: "Ai thu?"})
+			s.note("Từ tháng ba")
+		}, []string{"minutes: “Khi nào thu?”", "minutes: trả lời: Từ tháng ba", "minutes: “Ai thu?”. Câu hỏi chưa được trả lời"}},
 		"a question to the person who is speaking": {func(s *meetingScript) {
 			s.open(sevenMembers...).mustExecute(chairman, meeting.EnableQuestions{On: true}, meeting.GiveFloor{Item: "fee", To: "m3"})
 			s.note("Báo cáo đề án")
