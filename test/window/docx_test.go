@@ -36,7 +36,7 @@ func TestWordUploadSurvivesServerKill(t *testing.T) {
 				w.tabToAndPressEnter(send, w.label("desk.reading_file")),
 				func() error { c.Server.Kill(); return nil },
 				func() error { return c.RestartServer(c.ctx) },
-				w.waitForText(w.window, "To trinh bo sung"),
+				w.waitForText(w.window, "Tờ trình về việc bổ sung"),
 				w.waitUntilTextGone(w.window, w.label("desk.reading_file")),
 				w.waitUntilTextGone(w.window, w.label("desk.upload_waits")),
 			)
@@ -48,19 +48,19 @@ func TestWordUploadSurvivesServerKill(t *testing.T) {
 			}
 			return runAll(
 				c.openNextMeeting(c.delegate),
-				c.tap(c.delegate, "To trinh bo sung"),
+				c.tap(c.delegate, "Tờ trình về việc bổ sung"),
 				c.waitForText(c.delegate, "1/1"),
 			)
 		}},
 	)
 }
 
-// newWordFile returns a DOCX file with three lines.
+// newWordFile returns a DOCX file with a letterhead, from which the document gets its title.
 func newWordFile(t *testing.T) []byte {
 	t.Helper()
 	const header, main = `<?xml version="1.0" encoding="UTF-8"?>`, `application/vnd.openxmlformats-officedocument.wordprocessingml.document.main+xml`
 	var text string
-	for _, line := range []string{"CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", "Độc lập - Tự do - Hạnh phúc", "TỜ TRÌNH BỔ SUNG"} {
+	for _, line := range []string{"CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", "Độc lập - Tự do - Hạnh phúc", "TỜ TRÌNH", "Về việc bổ sung"} {
 		text += `<w:p><w:pPr><w:jc w:val="center"/></w:pPr><w:r><w:rPr><w:rFonts w:ascii="Times New Roman" w:hAnsi="Times New Roman"/><w:sz w:val="32"/></w:rPr><w:t>` + line + `</w:t></w:r></w:p>`
 	}
 	var out bytes.Buffer

@@ -53,7 +53,7 @@ func (t Task) apply(e Event) Task {
 		t = t.withState(Withdrawn, e.At).clearRequests()
 	case Amended:
 		if b.Description != t.Description {
-			step.Text, t.RewordedSinceReassignment = t.Description, len(t.FormerAssignees) > 0
+			step.Text, t.RewordedSinceReassignment = t.Description, len(t.FormerAssignees) > 0 && b.Conclusion > t.Source.Conclusion
 		}
 		t.Description, t.Helpers, t.Source.Conclusion = b.Description, b.Helpers, max(t.Source.Conclusion, b.Conclusion)
 	case RemindersSet:

@@ -304,6 +304,8 @@ func (d *decision) amend(c Amend) error {
 		return newRefusal(meeting.Invalid, "conclusion")
 	case what == d.task.Description && c.Conclusion <= d.task.Source.Conclusion && slices.EqualFunc(helpers, d.task.Helpers, samePerson):
 		return nil
+	case d.task.IsFinished() && c.Conclusion <= d.task.Source.Conclusion:
+		return newRefusal(meeting.BadState, string(d.task.State))
 	}
 	d.emit(Amended{c.Ref, what, helpers, c.Conclusion})
 	return nil

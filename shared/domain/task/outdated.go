@@ -21,12 +21,12 @@ func (t Task) IsOutdated(revisions []meeting.Conclusion) bool {
 	return !slices.Equal(t.quotedPassage(basis), t.quotedPassage(latest))
 }
 
-// quotedPassage returns the sentences that the task quotes. It includes those that follow on the same line up to the next
+// quotedPassage returns the sentences that the task quotes. It includes those that follow, up to the next numbered line or
 // assignment, because they may give a deadline or a condition.
 func (t Task) quotedPassage(conclusion string) (out []string) {
-	quoted := Sentences(t.Description)
+	quoted, isInside := Sentences(t.Description), false
 	for line := range strings.Lines(conclusion) {
-		isInside := false
+		isInside = isInside && !listNumber.MatchString(strings.TrimSpace(line))
 		for _, s := range Sentences(line) {
 			isQuoted := slices.ContainsFunc(quoted, func(part string) bool { return strings.Contains(s, part) })
 			if isInside = isQuoted || isInside && !assignmentToAName.MatchString(s); isInside {

@@ -10,7 +10,7 @@ import (
 func TestTaskIsOutdatedUntilItIsConfirmed(t *testing.T) {
 	revisions := []meeting.Conclusion{
 		{Text: "1. Sửa cầu, kinh phí 200 triệu.\n2. Lập dự toán.\n3. Báo cáo."},
-		{Text: "1. Lập  dự toán;\n2. Sửa cầu, kinh phí 150 triệu.\n3. Báo cáo; xong trước 9/1."},
+		{Text: "1. Lập  dự toán;\n2. Sửa cầu, kinh phí 150 triệu.\n3. Báo cáo.\n- Xong trước 9/1."},
 	}
 	for description, want := range map[string]bool{
 		"Sửa cầu, kinh phí 200 triệu.": true, "Cầu (200 triệu)": true, "Báo cáo.": true, "Lập dự toán.": false,

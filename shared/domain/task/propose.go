@@ -77,6 +77,9 @@ func withFullNames(sentence string, people []roster.Person) string {
 // bareOffice matches "Văn phòng" (office) where no proper name follows it.
 var bareOffice = regexp.MustCompile(`Văn phòng(,| \p{Ll})`)
 
+// otherOffice matches the common offices whose names continue in lower case.
+var otherOffice = regexp.MustCompile(`Văn phòng (đăng ký|điều phối|công chứng|đại diện|đảng)`)
+
 // withFullOfficeName turns "Văn phòng" into "Văn phòng HĐND và UBND" if the people have only that office.
 func withFullOfficeName(sentence string, people []roster.Person) string {
 	office := ""
@@ -88,7 +91,7 @@ func withFullOfficeName(sentence string, people []roster.Person) string {
 			office = p.Unit
 		}
 	}
-	if office == "" {
+	if office == "" || otherOffice.MatchString(sentence) {
 		return sentence
 	}
 	return bareOffice.ReplaceAllStringFunc(sentence, func(match string) string { return office + strings.TrimPrefix(match, "Văn phòng") })

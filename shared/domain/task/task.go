@@ -166,7 +166,7 @@ type Task struct {
 	Question     RequestToAssigner `json:"question,omitzero"`
 	Extension    RequestToAssigner `json:"extension,omitzero"`
 	Reassignment RequestToAssigner `json:"reassignment,omitzero"`
-	// RewordedSinceReassignment is true if the task was reassigned, and its description is newer than that.
+	// RewordedSinceReassignment is true if the task was reassigned, and then reworded to follow a revised conclusion.
 	RewordedSinceReassignment bool `json:"reworded_since_reassignment,omitempty"`
 	// DueChanged is true if a due date was replaced or removed after the assignment.
 	DueChanged bool `json:"due_changed,omitempty"`

@@ -24,7 +24,10 @@ type InboxEntry struct {
 // Inbox lists the documents of this room that need the user's action, the latest meeting first. It uses the meeting
 // list, so the meetings need not be subscribed. It omits erased files. The outdated submissions of subscribed meetings come first.
 func (svc *Service) Inbox() []InboxEntry {
-	return append(svc.outdatedSubmissions(), svc.entries(true)...)
+	outdated := svc.outdatedSubmissions()
+	return slices.Concat(outdated, slices.DeleteFunc(svc.entries(true), func(e InboxEntry) bool {
+		return slices.ContainsFunc(outdated, func(o InboxEntry) bool { return o.Target == e.Target })
+	}))
 }
 
 // Issued is like Inbox for the documents that the user may read, the last issued first. Those that a signer from outside

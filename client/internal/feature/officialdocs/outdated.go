@@ -60,10 +60,13 @@ func (svc *Service) isOutdated(view session.View, t Target) bool {
 	svc.mu.Unlock()
 	if isDue {
 		device.FetchInBackground(svc.device, func(status protocol.OfficialStatus, err error) {
-			if err == nil && status.Outdated != last.isOutdated {
-				svc.mu.Lock()
+			svc.mu.Lock()
+			hasChanged := err == nil && check.requestedAt.Equal(now) && status.Outdated != check.isOutdated // a newer request wins
+			if hasChanged {
 				check.isOutdated = status.Outdated
-				svc.mu.Unlock()
+			}
+			svc.mu.Unlock()
+			if hasChanged {
 				svc.device.MarkChanged()
 			}
 		}, func(ctx context.Context, s *session.Server) (protocol.OfficialStatus, error) {

@@ -29,7 +29,7 @@ func (a *Area) openAssignTaskForm(draft tasks.TaskDraft) {
 	if g := v.loadCandidates(); draft.Assigner == "" && !g.CanAssignInOwnName && len(g.ChairsUserMayAssignFor) > 0 {
 		v.taskDraft.Assigner = g.ChairsUserMayAssignFor[0].ID
 	}
-	v.initialParse.lead, _, v.initialParse.due = a.Assign.ParseTaskSentence(draft.Description, draft.Source)
+	v.initialParse.lead, v.initialParse.helpers, v.initialParse.due = a.Assign.ParseTaskSentence(draft.Description, draft.Source)
 	a.Shell.Push(v)
 	if draft.Description == "" {
 		a.Shell.Window.Canvas().Focus(v.Field.Focusable())
@@ -46,8 +46,9 @@ type assignTaskForm struct {
 	taskDraft       tasks.TaskDraft
 	fieldsSetByUser struct{ lead, due bool } // chosen by the user, so no longer parsed from the text
 	initialParse    struct {                 // of the initial description; while the text agrees with it, the values of initialDraft apply
-		lead meeting.PersonID
-		due  string
+		lead    meeting.PersonID
+		helpers []meeting.PersonID
+		due     string
 	}
 	candidates       tasks.AssignOptions
 	scroll           *widget.Scroll
@@ -134,7 +135,10 @@ func (v *assignTaskForm) Draw() fyne.CanvasObject {
 func (v *assignTaskForm) parseDescription() {
 	lead, helpers, due := v.Assign.ParseTaskSentence(v.Field.Text(), v.initialDraft.Source)
 	if v.initialDraft.Assignee != "" && (lead == "" || lead == v.initialParse.lead) {
-		lead, helpers = v.initialDraft.Assignee, slices.Clone(v.initialDraft.Helpers)
+		if lead == "" || slices.Equal(helpers, v.initialParse.helpers) {
+			helpers = slices.Clone(v.initialDraft.Helpers)
+		}
+		lead = v.initialDraft.Assignee
 	}
 	if due == v.initialParse.due && v.initialDraft.Revises != "" {
 		due = ""
