@@ -143,10 +143,16 @@ func (c *progressReader) Read(p []byte) (int, error) {
 	c.mu.Lock()
 	c.sentBytes += int64(n)
 	sent := c.sentBytes
-	if c.size >= 0 && (sent > c.size || err == io.EOF && sent < c.size) {
+	c.mu.Unlock()
+	extra := 0
+	if n > 0 && err == nil && sent == c.size { // with these bytes, the server would accept the start of a file that has grown
+		extra, err = io.ReadFull(c.source, make([]byte, 1))
+	}
+	c.mu.Lock()
+	if c.size >= 0 && (sent > c.size || extra > 0 || errors.Is(err, io.EOF) && sent < c.size) {
 		n, err = 0, errSizeChanged
 	}
-	if err != nil && err != io.EOF {
+	if err != nil && !errors.Is(err, io.EOF) {
 		c.err = err
 	}
 	c.mu.Unlock()

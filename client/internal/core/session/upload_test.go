@@ -70,3 +70,13 @@ func TestUploadOfAChangedFileIsNoNetworkFault(t *testing.T) {
 		}
 	}
 }
+
+// net/http reads only the declared length before the server can answer.
+func TestGrownFileFailsBeforeItsDeclaredLengthIsRead(t *testing.T) {
+	r := &progressReader{source: bytes.NewReader(make([]byte, 101)), size: 100}
+	r.startStallTimer(uploadStallTimeout, func() {})
+	defer r.stop()
+	if n, err := io.ReadFull(r, make([]byte, 100)); err == nil {
+		t.Errorf("read %d bytes, which the server would take for the whole file", n)
+	}
+}
