@@ -58,10 +58,13 @@ func buildView(c agenda.MeetingContext, item meeting.ItemID) View {
 	return out
 }
 
-// listSpeakers returns the item's reporter and everyone who is speaking or has spoken on the item.
+// listSpeakers returns the item's reporter, or the stand-in of one who is away, and everyone who is speaking or has spoken on the item.
 func listSpeakers(c agenda.MeetingContext, item meeting.ItemID) (out []device.PersonRow) {
 	f := c.State.Contents[item].Floor
 	who := []meeting.PersonID{c.State.ItemDetails(item).Reporter}
+	if standIn, ok := c.State.StandIns()[who[0]]; ok && c.State.IsAway(who[0]) {
+		who[0] = standIn.Person
+	}
 	for _, s := range f.History {
 		who = append(who, s.Person)
 	}

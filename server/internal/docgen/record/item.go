@@ -19,6 +19,7 @@ type itemHistory struct {
 	// chair and reporter are the people who presided and who presented when the agenda item was last in progress.
 	chair, reporter meeting.PersonID
 	audience        map[meeting.PersonID]bool
+	presenters      []meeting.PersonID // everyone who was made the presenter, in order
 	// concludedBy is the chair to whom the most recently approved conclusion is attributed. It is set only if that
 	// chair may be different from the person who approved the text.
 	concludedBy Person
@@ -76,6 +77,9 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 		h.entries, h.calledToAnswer = append(h.entries, next), ""
 	case meeting.SpeechEnded, meeting.FloorCleared:
 		b.item(e.Item).endSpeech(e.At)
+		return
+	case meeting.PresenterSet:
+		b.item(e.Item).presenters = append(b.item(e.Item).presenters, body.Person)
 		return
 	case meeting.QuestionAsked:
 		b.placeQuestion(e.Item, body.Question, next)
@@ -261,12 +265,22 @@ func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sitt
 	if out.Outcome == NotOpened || (out.Outcome == Postponed || out.Outcome == Withdrawn) && !b.wasTreated(id) {
 		out.Sittings, out.Chair = nil, Person{}
 	}
-	for _, n := range out.Sittings {
-		if out.Reporter.Person == "" && h.ranDuringStayOf(sittings[n-1].Attendee(h.reporter), n) {
-			out.Reporter = b.personAt(n, h.reporter)
+	out.Reporter = b.reporterOf(h, out.Sittings, sittings)
+	return out
+}
+
+// reporterOf returns an item's reporter, or else their stand-in who was made the presenter. The person must have been
+// there while the item ran in one of the numbered sittings.
+func (b *meetingRecordBuilder) reporterOf(h *itemHistory, numbers []int, sittings []Sitting) Person {
+	for _, who := range append([]meeting.PersonID{h.reporter}, h.presenters...) {
+		for _, n := range numbers {
+			a := sittings[n-1].Attendee(who)
+			if h.reporter != "" && (who == h.reporter || a.StandInFor == h.reporter) && h.ranDuringStayOf(a, n) {
+				return b.personAt(n, who)
+			}
 		}
 	}
-	return out
+	return Person{}
 }
 
 func (b *meetingRecordBuilder) outcome(id meeting.ItemID) Outcome {

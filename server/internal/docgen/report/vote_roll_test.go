@@ -91,3 +91,13 @@ func (m *randomMeeting) checkRolls(documents map[string]string) {
 		}
 	}
 }
+
+func TestMinutesNameTheStandInWhoPresents(t *testing.T) {
+	for present, want := range map[meeting.PersonID]bool{"stand-in": true, "m7": false} {
+		s := newCommune(t)
+		s.add(meeting.Participant{Person: "stand-in", Name: "Hoàng Văn Thay", Order: 25, StandInFor: "m3"})
+		s.mustExecute("m3", meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Reason: "Đi học", Name: "Hoàng Văn Thay"})
+		s.open(chairman, deputy, "m4", "m5", "m6", present).mustExecute(chairman, setItem("fee", meeting.Running))
+		wantInDocument(t, s.documentTextsByKind()["minutes"], want, "Trình bày: ", "Trình bày: Đồng chí Hoàng Văn Thay")
+	}
+}
