@@ -122,7 +122,7 @@ func (e *dossierEntry) indexRow(zone *time.Location) []string {
 	if e.Remark != "" {
 		subject += " (" + e.Remark + ")"
 	}
-	return []string{number, date, subject, e.Issuer, strconv.Itoa(e.Pages)}
+	return []string{number, date, subject, strings.ToUpper(e.Issuer), strconv.Itoa(e.Pages)} // as on a letterhead, where some issuers are read
 }
 
 // indexSubject returns what follows the kind and the number of a document in the dossier's index.
@@ -164,26 +164,27 @@ func (j *Job) issuedDocuments(s meeting.State, office org.State) (out []dossierE
 	return out
 }
 
-// itemDocuments lists the adopted or else the latest version of an item's documents, and the records of its announced votes.
+// itemDocuments lists the archived versions of an item's documents, and the records of its announced votes.
 func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data report.MeetingData) (out []dossierEntry, err error) {
 	if !j.includesItem(s, id) {
 		return nil, nil
 	}
 	restricted, remark := s.Items[id].Restricted, "nội dung "+s.ItemNumber(id)
 	for _, d := range s.Contents[id].Documents {
-		v, isAdopted := s.Contents[id].VersionOfRecord(d)
-		remark := remark
-		if isAdopted {
-			remark += fmt.Sprintf(", bản %d, đã thông qua", v.Number)
+		for _, v := range d.Versions {
+			detail, isArchived := versionRemark(s.Contents[id], d, v)
+			if !isArchived {
+				continue
+			}
+			if j.Documents.CheckNotErased(v.Hash) != nil {
+				j.Warn(protocol.WarningFileOmitted, d.Title)
+				continue
+			}
+			e := dossierEntry{at: v.At, item: id, hash: v.Hash, hasRules: d.Handling.IsConfidential(), isIncoming: true,
+				Document: sip.Document{Kind: cmp.Or(d.Kind, d.Title), Subject: d.Title, Remark: remark + detail, Pages: v.Pages, Restricted: restricted}}
+			j.addConfirmedFacts(&e)
+			out = append(out, e)
 		}
-		if j.Documents.CheckNotErased(v.Hash) != nil {
-			j.Warn(protocol.WarningFileOmitted, d.Title)
-			continue
-		}
-		e := dossierEntry{at: v.At, item: id, hash: v.Hash, hasRules: d.Handling.IsConfidential(), isIncoming: true,
-			Document: sip.Document{Kind: cmp.Or(d.Kind, d.Title), Subject: d.Title, Remark: remark, Pages: v.Pages, Restricted: restricted}}
-		j.addConfirmedFacts(&e)
-		out = append(out, e)
 	}
 	byTime := func(a, b meeting.Voting) int { return a.Closed.Compare(b.Closed) }
 	for _, v := range slices.SortedStableFunc(slices.Values(s.Contents[id].Votes), byTime) {
@@ -200,6 +201,20 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data report.Meet
 			Remark:  remark + ", lập từ dữ liệu cuộc họp, không có chữ ký", Restricted: restricted}})
 	}
 	return out, nil
+}
+
+// versionRemark returns what the index adds about a version. A dossier holds the version of record, and each other file that
+// the record of a vote cites.
+func versionRemark(c meeting.Content, d meeting.Document, v meeting.Version) (remark string, isArchived bool) {
+	switch final, isAdopted := c.VersionOfRecord(d); {
+	case v.Number == final.Number && isAdopted:
+		return fmt.Sprintf(", bản %d, đã thông qua", v.Number), true
+	case v.Hash == final.Hash:
+		return "", v.Number == final.Number
+	}
+	return fmt.Sprintf(", bản %d, đã đưa ra biểu quyết", v.Number), slices.ContainsFunc(c.Votes, func(x meeting.Voting) bool {
+		return x.WasAnnounced() && x.Plan.About.Document == d.ID && x.TextVersion == v.Number
+	})
 }
 
 // needsVoteRecord reports whether a vote was announced, and has no issued protocol.

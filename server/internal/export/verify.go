@@ -93,22 +93,28 @@ func comparePackage(a *hashzip.Archive, header sip.Header, room Room) {
 			a.AddProblem("the package lacks %s; if the package is older than that, make a new one", f)
 		}
 	}
-	for _, id := range s.Agenda {
-		for _, d := range s.Contents[id].Documents {
-			v, _ := s.Contents[id].VersionOfRecord(d)
-			namesFile := func(e engine.LogEntry) bool { return bytes.Contains(e.Body, []byte(v.Hash)) } // the room's stream names only erased files
-			switch {
-			case isPresent(v.Hash):
-			case s.Items[id].Restricted, room.IsConfidential(v.Hash), slices.ContainsFunc(roomEntries, namesFile):
-				a.AddUnchecked("a document of item %s: it is restricted, confidential or erased, and was left out", s.ItemNumber(id))
-			default:
-				a.AddProblem("the package lacks %q of item %s", d.Title, s.ItemNumber(id))
-			}
-		}
-	}
+	checkMeetingDocuments(a, s, isPresent, func(hash string) bool { // the room's stream names only erased files
+		return room.IsConfidential(hash) || slices.ContainsFunc(roomEntries, func(e engine.LogEntry) bool { return bytes.Contains(e.Body, []byte(hash)) })
+	})
 	checkGeneratedCount(a, s, len(slices.DeleteFunc(slices.Clone(header.Files), func(hash string) bool {
 		return slices.ContainsFunc(entries, func(e engine.LogEntry) bool { return bytes.Contains(e.Body, []byte(hash)) })
 	})))
+}
+
+func checkMeetingDocuments(a *hashzip.Archive, s meeting.State, isPresent, mayBeOmitted func(hash string) bool) {
+	for _, id := range s.Agenda {
+		for _, d := range s.Contents[id].Documents {
+			for _, v := range d.Versions {
+				switch _, isArchived := versionRemark(s.Contents[id], d, v); {
+				case !isArchived, isPresent(v.Hash):
+				case s.Items[id].Restricted, mayBeOmitted(v.Hash):
+					a.AddUnchecked("a document of item %s: it is restricted, confidential or erased, and was left out", s.ItemNumber(id))
+				default:
+					a.AddProblem("the package lacks %q of item %s, version %d", d.Title, s.ItemNumber(id), v.Number)
+				}
+			}
+		}
+	}
 }
 
 // checkGeneratedCount requires enough files for the index and the unsigned vote records. The log does not have their hashes.

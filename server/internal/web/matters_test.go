@@ -31,6 +31,11 @@ func TestExportsHoldTheAdoptedVersion(t *testing.T) { // [Q21]
 	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
 	plan.Question, plan.About.Document = "Thông qua toàn văn", "d1"
 	h.secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: "open", Vote: "v", Plan: plan})
+	replace("amended")
+	plan.Kind, plan.Question = meeting.Amendment, "Sửa Điều 1"
+	h.secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: "open", Vote: "a", Plan: plan})
+	h.chair.runCommand(testMeetingID, meeting.EnterManualTally{Item: "open", Vote: "a", Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3}})
+	h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "a"})
 	adopted := replace("adopted")
 	h.chair.runCommand(testMeetingID, meeting.EnterManualTally{Item: "open", Vote: "v", Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3}})
 	h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v"})
@@ -41,12 +46,12 @@ func TestExportsHoldTheAdoptedVersion(t *testing.T) { // [Q21]
 	h.chair.runCommand(testMeetingID, meeting.Close{})
 	archive, _ := h.secretary.export(archiveRequest)
 	files := unzip(t, archive).text()
-	wantTexts(t, files, "bản 2, đã thông qua", "!afterwards", "!20 report")
+	wantTexts(t, files, "bản 3, đã thông qua", "bản 2, đã đưa ra biểu quyết", "%PDF-test 1 amended", "!afterwards", "!20 report")
 	if n := strings.Count(files, "%PDF-test 1 adopted"); n != 1 {
 		t.Errorf("the archive has the adopted text %d times", n)
 	}
 	pack, _ := h.chair.export(packRequest)
-	wantTexts(t, runProgram(t, "pdftotext", "-layout", saveExport(t, pack), "-"), "bản 2, đã thông qua", "adopted", "!afterwards")
+	wantTexts(t, runProgram(t, "pdftotext", "-layout", saveExport(t, pack), "-"), "bản 3, đã thông qua", "adopted", "!amended", "!afterwards")
 }
 
 func TestAnnulledSecretVoteCanStillBeVerified(t *testing.T) { // [Q20]
