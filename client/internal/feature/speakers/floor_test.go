@@ -6,10 +6,13 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/agenda/agendatest"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+	"phonghop/shared/replica"
 )
 
 func TestFloorViewByRole(t *testing.T) {
@@ -64,5 +67,26 @@ func TestRequestAndQuestionAreUnsentWhileOffline(t *testing.T) {
 	c := queue(meeting.AskQuestion{Item: "1", Question: "q", To: "van", Text: "Bao giờ?"})
 	if !questionsView(c).Rows[0].IsUnsent || floorView(c).IsRequestUnsent {
 		t.Error("only the question should be unsent")
+	}
+}
+
+func TestRefusedQuestionIsKeptUntilDiscarded(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 0)
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	d := devicetest.New(t, m.View("ngan"), agendatest.CommandTime)
+	svc := New(d)
+	d.SimulateSignIn()
+	question := meeting.AskQuestion{Item: "1", Question: "q", To: "van", Text: "Bao giờ?"}
+	svc.onCommandRefused(replica.RefusedCommand{Stream: protocol.MeetingStream("m"), Command: question, Code: string(meeting.BadState)})
+	svc.onLoginStart(d.CurrentLogin()) // as after a restart
+	if got := svc.Questions("m").Refused; len(got) != 1 || got[0].Text != question.Text || got[0].Addressee.Name != "Vân" {
+		t.Fatalf("got %+v", got)
+	}
+	svc.DiscardRefusedQuestion("m", "q")
+	if got := svc.Questions("m").Refused; len(got) != 0 {
+		t.Errorf("after discarding: %+v", got)
 	}
 }

@@ -1,6 +1,8 @@
 package speakers
 
 import (
+	"cmp"
+	"slices"
 	"time"
 
 	"github.com/google/uuid"
@@ -22,6 +24,7 @@ type QuestionRow struct {
 	BeingAnswered    bool // the addressee has the floor to answer
 	CanWithdraw      bool // the user may withdraw the question
 	CanStartAnswer   bool // the user may give the addressee the floor
+	CanSendAgain     bool // a refused question may be asked in the running item
 	// EarlierItem is the number of the item in which the question waits, or "" if that is the running item.
 	EarlierItem string
 	// FormOfAddress is how the chair addresses the addressee.
@@ -39,11 +42,32 @@ type QuestionsView struct {
 	AsksForOthers bool
 	// Rows lists the unanswered questions, oldest first. The chair and secretaries see all; other users see only their own.
 	Rows []QuestionRow
+	// Refused lists the questions from this device that the server refused, oldest first.
+	Refused []QuestionRow
 }
 
 // Questions returns the questions view of a meeting.
 func (svc *Service) Questions(meetingID string) QuestionsView {
-	return questionsView(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
+	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	out := questionsView(c)
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	for _, q := range svc.refusedByMeeting[meetingID] {
+		if c.State.MaySeeItem(c.Me, q.Item) {
+			out.Refused = append(out.Refused, QuestionRow{ID: q.Question, Text: q.Text,
+				Asker: device.PersonRow{ID: q.Person, Name: c.PersonName(cmp.Or(q.Person, c.Me))}, Addressee: device.PersonRow{ID: q.To, Name: c.PersonName(q.To)},
+				CanSendAgain: out.CanAsk && (q.Item == out.Item || !c.State.Items[q.Item].Restricted)})
+		}
+	}
+	return out
+}
+
+// DiscardRefusedQuestion removes a question from QuestionsView.Refused.
+func (svc *Service) DiscardRefusedQuestion(meetingID string, id floor.QuestionID) {
+	svc.mu.Lock()
+	svc.saveRefused(meetingID, slices.DeleteFunc(svc.refusedByMeeting[meetingID], func(q meeting.AskQuestion) bool { return q.Question == id }))
+	svc.mu.Unlock()
+	svc.device.MarkChanged()
 }
 
 func questionsView(c agenda.MeetingContext) QuestionsView {

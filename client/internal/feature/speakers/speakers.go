@@ -3,11 +3,13 @@
 package speakers
 
 import (
+	"encoding/json"
 	"sync"
 	"time"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 	"phonghop/shared/replica"
 )
 
@@ -18,7 +20,13 @@ type Service struct {
 	mu sync.Mutex
 	// speechLimitByMeeting maps a meeting ID to the speech time limit that was chosen on this device.
 	speechLimitByMeeting map[string]time.Duration
+	// refusedByMeeting holds the questions that the server refused, oldest first.
+	refusedByMeeting map[string][]meeting.AskQuestion
+	login            *device.Login
 }
+
+// refusedRecord is the record in the user's cache that holds Service.refusedByMeeting.
+const refusedRecord = "refused-questions"
 
 // New creates the service and registers its hooks with d.
 func New(d device.Host) *Service {
@@ -27,17 +35,35 @@ func New(d device.Host) *Service {
 	return svc
 }
 
-func (svc *Service) onLoginStart(*device.Login) {
+func (svc *Service) onLoginStart(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.speechLimitByMeeting = nil
+	svc.login, svc.refusedByMeeting = login, map[string][]meeting.AskQuestion{}
+	data, _ := login.UserCache.LoadRecord(refusedRecord)
+	_ = json.Unmarshal(data, &svc.refusedByMeeting) // usually there is no record
+}
+
+// saveRefused replaces a meeting's refused questions. The caller holds mu.
+func (svc *Service) saveRefused(meetingID string, questions []meeting.AskQuestion) {
+	svc.refusedByMeeting[meetingID] = questions
+	data, _ := json.Marshal(svc.refusedByMeeting)                // cannot fail for strings and integers
+	_ = svc.login.UserCache.SaveRecordAsync(refusedRecord, data) // after a failure they are still in memory
 }
 
 // codeQuestionTooLate is the error code for a question that reached the server when it no longer accepted any.
 const codeQuestionTooLate = "question_too_late"
 
 func (svc *Service) onCommandRefused(r replica.RefusedCommand) (handled bool) {
-	if _, ok := r.Command.(meeting.AskQuestion); !ok || r.Code != string(meeting.BadState) {
+	question, ok := r.Command.(meeting.AskQuestion)
+	if !ok {
+		return false
+	}
+	stream, _ := protocol.ParseStream(r.Stream)
+	svc.mu.Lock()
+	svc.saveRefused(stream.Meeting, append(svc.refusedByMeeting[stream.Meeting], question))
+	svc.mu.Unlock()
+	if r.Code != string(meeting.BadState) {
 		return false
 	}
 	svc.device.PostNotice(device.UserNotice{ErrorCode: codeQuestionTooLate})

@@ -71,7 +71,9 @@ func (v *Page) menu() (out []widget.MenuItem) {
 	add(canAnswerInvitation(m) && !m.Invitation.NeedsAnswer(), icons.Calendar, "rsvp.change", v.OpenInvitationReply)
 	add(m.CheckIn.NeedsCheckIn(), icons.UserCheck, stepCheckIn, v.checkIn)
 	add(hasPresentedPage(m), icons.BookOpen, stepFollow, v.OpenPresentedPage)
-	add(v.Speakers.Questions(v.MeetingID).CanAsk, icons.Send, "question.ask", v.OpenQuestions)
+	questions := v.Speakers.Questions(v.MeetingID)
+	add(questions.CanAsk, icons.Send, "question.ask", v.OpenQuestions)
+	add(!questions.CanAsk && len(questions.Refused) > 0, icons.Send, "question.title", v.OpenQuestions)
 	add(calls.CanRequestAssistance || calls.CanHandleRequests, icons.Bell, "service.title", v.OpenServiceCalls)
 	add(m.IsChair, icons.LayoutGrid, stepChair, v.OpenChairConsole)
 	if v.desk != nil {

@@ -78,3 +78,6 @@ func (f *Fake) DismissAnnouncement(_ string, n secretariat.AnnouncementID) {
 func (f *Fake) Office() (name string, emblem []byte) {
 	return f.Projector().RoomName, f.Projector().Emblem
 }
+
+// DiscardRefusedQuestion empties QuestionsView.Refused.
+func (f *Fake) DiscardRefusedQuestion(string, floor.QuestionID) { f.QuestionsView.Refused = nil }

@@ -60,5 +60,6 @@ type SpeakerService interface {
 	EndSpeech(meetingID string, person meeting.PersonID) error
 	Questions(meetingID string) speakers.QuestionsView
 	QuestionAddressees(meetingID string) []device.PersonRow
+	DiscardRefusedQuestion(meetingID string, id floor.QuestionID)
 	AskQuestion(meetingID string, asker, to meeting.PersonID, text string) error
 }

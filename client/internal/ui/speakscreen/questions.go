@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/floor"
@@ -49,6 +50,9 @@ func (v *questionsPage) Draw() fyne.CanvasObject {
 			objects = append(objects, v.questionPanel(q))
 		}
 	}
+	for _, q := range v.data.View.Refused {
+		objects = append(objects, v.refusedPanel(q))
+	}
 	if len(v.data.People) == 0 {
 		objects = append(objects, widget.EmptyState(icons.Send, i18n.T("question.closed"), "", nil))
 	} else {
@@ -84,12 +88,31 @@ func (v *questionsPage) questionPanel(q speakers.QuestionRow) fyne.CanvasObject 
 	return widget.NewPanel(widget.Column(8, objects...))
 }
 
+func (v *questionsPage) refusedPanel(q speakers.QuestionRow) fyne.CanvasObject {
+	discard := func() { v.Speakers.DiscardRefusedQuestion(v.meetingID, q.ID) }
+	buttons := widget.NewWrappingRow(8)
+	if q.CanSendAgain {
+		buttons.Add(widget.NewButton(i18n.T("question.send_again"), widget.ButtonTinted, func() {
+			err := v.Speakers.AskQuestion(v.meetingID, q.Asker.ID, q.Addressee.ID, q.Text)
+			if err == nil {
+				discard()
+			}
+			v.Shell.ShowCommandResult(err)
+		}).IgnoringSecondTap())
+	}
+	buttons.Add(widget.NewButton(i18n.T("question.discard"), widget.ButtonPlain, discard).IgnoringSecondTap())
+	status := widget.NewText(i18n.T("question.refused", q.Asker.Name, q.Addressee.Name), widget.StyleSecondary.Colored(theme.NegativeColor))
+	return widget.NewPanel(widget.Column(8, status, widget.NewText(q.Text, widget.StyleBody), buttons))
+}
+
 func (v *questionsPage) openQuestionForm(to device.PersonRow) {
 	var question shell.TextFieldWithDraft
 	question.EnsureField(v.Shell, "question/"+v.meetingID+"/"+string(to.ID), func() *input.TextField {
 		return input.NewTextArea(i18n.T("question.text"), "", 5)
 	})
 	var asker meeting.PersonID
+	askerError := widget.NewText(i18n.T("question.asker_needed"), widget.StyleSecondary.Colored(theme.NegativeColor))
+	askerError.Hide()
 	objects := []fyne.CanvasObject{widget.NewText(to.FullPosition(), widget.StyleSecondary)}
 	if v.data.View.AsksForOthers {
 		people := slices.DeleteFunc(slices.Clone(v.data.People), func(p device.PersonRow) bool { return p.ID == to.ID })
@@ -99,12 +122,12 @@ func (v *questionsPage) openQuestionForm(to device.PersonRow) {
 		}
 		objects = append(objects, dropdown.New(i18n.T("question.asker"), options, -1, func(i int) {
 			asker = people[i].ID
-			question.Field.SetError("")
-		}))
+			askerError.Hide()
+		}), askerError)
 	}
 	submit := func() bool {
 		if v.data.View.AsksForOthers && asker == "" {
-			question.Field.SetError(i18n.T("question.asker_needed"))
+			askerError.Show()
 			return false
 		}
 		if !question.SubmitText(floor.MaxQuestionText, func(text string) error { return v.Speakers.AskQuestion(v.meetingID, asker, to.ID, text) }) {

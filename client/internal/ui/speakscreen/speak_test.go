@@ -1,6 +1,8 @@
 package speakscreen
 
 import (
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -183,6 +185,13 @@ func TestSecretaryMustSayWhoseQuestionItIs(t *testing.T) {
 	if s.Tap(i18n.T("common.send")); s.DialogFields() == nil {
 		t.Fatalf("sent without an asker: %q", f.RecordedCommands)
 	}
+	isError := func(e uitest.Element) bool { return e.Text == i18n.T("question.asker_needed") }
+	if s.DialogFields()[0].SetError(""); !slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), isError) {
+		t.Error("the error is missing, or belongs to the text field")
+	}
+	if problems := uitest.LayoutProblems(s.Window.Canvas()); len(problems) > 0 {
+		t.Error(problems)
+	}
 	for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
 		if asker, ok := o.(*dropdown.DropDown); ok {
 			asker.OnSelected(1) // the addressee is not offered
@@ -190,6 +199,25 @@ func TestSecretaryMustSayWhoseQuestionItIs(t *testing.T) {
 	}
 	s.Tap(i18n.T("common.send"))
 	if !s.HasRecordedCommand("question to " + string(people[1].ID) + ": Vì sao chậm? for " + string(people[2].ID)) {
+		t.Errorf("commands: %q", f.RecordedCommands)
+	}
+}
+
+func TestRefusedQuestionCanBeReadAndSentAgain(t *testing.T) {
+	const text = "Bao giờ sửa đèn?"
+	f, to := fakeWithQuestion(), screentest.SamplePeople()[1]
+	f.QuestionsView = speakers.QuestionsView{}
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.Pop()
+	s.OpenAgenda("m")
+	f.QuestionsView.Refused = []speakers.QuestionRow{{Addressee: to, Text: text}}
+	s.Update()
+	if s.TapInMenu(i18n.T("question.title")); !s.ShowsText(text) {
+		t.Error("the text is not shown after question time")
+	}
+	f.QuestionsView.Refused = []speakers.QuestionRow{{Addressee: to, Text: text, CanSendAgain: true}}
+	s.Update()
+	if s.Tap(i18n.T("question.send_again")); f.QuestionsView.Refused != nil || !strings.Contains(strings.Join(f.RecordedCommands, " "), text) {
 		t.Errorf("commands: %q", f.RecordedCommands)
 	}
 }
