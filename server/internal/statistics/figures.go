@@ -49,7 +49,7 @@ type document struct {
 // figuresOf derives the figures from the record of a closed meeting, or of written opinions.
 func figuresOf(m record.Meeting) *figures {
 	f := &figures{Kind: m.Kind, People: map[meeting.PersonID]*personFigures{}}
-	attendees := f.addSittings(m.Sittings)
+	attendees := f.addSittings(m.Sittings, m.HasIssuedMinutes)
 	for _, item := range m.Items {
 		for _, v := range item.Votes() {
 			if v.Closed.After(f.LastVoteClosed) {
@@ -122,7 +122,7 @@ func (f *figures) person(p record.Person) *personFigures {
 }
 
 // addSittings adds the length of the sittings and the members' attendance. It returns everyone who attended.
-func (f *figures) addSittings(sittings []record.Sitting) map[meeting.PersonID]record.Person {
+func (f *figures) addSittings(sittings []record.Sitting, hasIssuedMinutes bool) map[meeting.PersonID]record.Person {
 	attendees := map[meeting.PersonID]record.Person{}
 	var length time.Duration
 	isTimed := true
@@ -130,12 +130,14 @@ func (f *figures) addSittings(sittings []record.Sitting) map[meeting.PersonID]re
 		d := s.Ended.Sub(s.Started) - s.Breaks
 		length, isTimed = length+d, isTimed && d >= minSittingLength && d <= maxSittingLength
 		f.Totals.Attended += s.MembersAttending
+		// The minutes count an unmarked member as absent. Without a majority, the roll was probably not called at all.
+		isRollComplete := hasIssuedMinutes && 2*s.MembersAttending > s.MemberCount
 		for _, a := range s.Attendees {
 			if a.Attended {
 				attendees[a.Person] = a.Participant
 			}
 			switch {
-			case a.Member && a.Unrecorded:
+			case a.Member && a.Unrecorded && !isRollComplete:
 				f.person(a.Participant).Unrecorded++
 				f.Totals.Unrecorded++
 			case a.Member:

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/text"
 )
 
@@ -101,6 +102,8 @@ func (b *meetingRecordBuilder) finish() Meeting {
 	s := b.state
 	out := BuildPlannedMeeting(s)
 	out.Consultation = b.finishConsultation()
+	minutes, isIssued := s.OfficialDocument(meeting.OfficialRef{Type: official.Minutes}).InForce()
+	out.HasIssuedMinutes = isIssued && minutes.Source.Hash == ""
 	if sitting := b.currentSitting(); sitting != nil {
 		sitting.atEnd = s
 	}

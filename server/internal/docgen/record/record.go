@@ -23,6 +23,8 @@ type Meeting struct {
 	meeting.Description
 	// IsClosed is true once the meeting is closed, so that no further sitting can follow.
 	IsClosed bool
+	// HasIssuedMinutes is true if the minutes in force were generated from this record, and not uploaded.
+	HasIssuedMinutes bool
 	// People are the current participants in order of precedence, without projectors.
 	People     []Person
 	Invitation Invitation

@@ -206,7 +206,9 @@ func (s Statistics) attendanceSection() statisticsSection {
 	out := statisticsSection{title: "Thành viên dự họp", sheet: "Dự họp", summary: []string{noFigures("số liệu về thành viên dự họp")},
 		method: "theo danh sách điểm danh của từng buổi. Có mặt là dự ít nhất một phần buổi họp, kể cả qua điện thoại; số buổi đến muộn nằm trong số buổi có mặt. " +
 			"Thành viên cử người dự thay được tính là vắng. Vắng khác là vắng không ghi lý do. " +
-			"Buổi mà thành viên chưa được điểm danh không tính là có mặt hay vắng. Dấu “–”: chưa được điểm danh buổi nào.",
+			"Buổi mà thành viên chưa được điểm danh không tính là có mặt hay vắng, " +
+			"trừ khi biên bản do hệ thống lập đã được ban hành và buổi đó có quá nửa số thành viên dự (khi đó tính là vắng). " +
+			"Dấu “–”: chưa được điểm danh buổi nào.",
 		columns: statisticsColumns(personColumnTitles, 13, "Số buổi", "Có mặt", "Đến muộn", "Vắng có lý do", "Vắng khác", "Chưa điểm danh", "Tỷ lệ có mặt")}
 	out.columns[len(out.columns)-1].Width = 16
 	late, excused := 0, 0
