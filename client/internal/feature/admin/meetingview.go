@@ -27,7 +27,7 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 	people := editorPeople.Get(v.Memo, meetingID, peopleInput{c.ForPeople(), s.Day(c.Now)})
 	out.People, out.NonParticipants, out.MemberUpdates = people.People, people.NonParticipants, people.MemberUpdates
 	out.MemberCount, out.DelegateCount, out.GuestCount = people.MemberCount, people.DelegateCount, people.GuestCount
-	out.InvitationResponses = people.InvitationResponses
+	out.InvitationResponses = people.InvitationResponses.withCheckIns(s)
 	out.InvitationResponses.RemindedAt = c.RemindedAt()
 	out.UnitRows = invitedUnitRows(s.InvitedUnits, v.Roster)
 	out.CanDiscard = out.CanEdit && s.Phase == meeting.Draft

@@ -15,6 +15,8 @@ type InviteeResponseRow struct {
 	device.PersonRow
 	IsMember bool
 	Answer   meeting.RSVP // Reply is "" if there is none yet
+	// IsImplied means that the invitee checked in without responding. Answer.Reply is then Coming.
+	IsImplied bool
 	// RecordedByName is the name of the secretary who recorded the response, or "" if the invitee gave it.
 	RecordedByName string
 	// StandInName is the name of the participant who attends instead of the invitee, or "" if that person has no
@@ -65,6 +67,23 @@ func (c meetingContext) invitationResponses() InvitationResponsesView {
 		out.Rows = append(out.Rows, row)
 	}
 	return out
+}
+
+// withCheckIns counts those who checked in without a response as attending. It does not change v's rows, which are memoised.
+func (v InvitationResponsesView) withCheckIns(s meeting.State) InvitationResponsesView {
+	register := s.Attendance
+	if n := len(s.Sittings); n > 0 && s.Phase == meeting.Closed {
+		register = s.RollCall(n)
+	}
+	v.Rows = slices.Clone(v.Rows)
+	for i := range v.Rows {
+		if row := &v.Rows[i]; row.Answer.Reply == "" && !register.ArrivalTime(row.ID).IsZero() {
+			row.Answer.Reply, row.IsImplied = meeting.Coming, true
+			v.AttendingCount++
+			v.UnansweredCount--
+		}
+	}
+	return v
 }
 
 // AddStandIn adds a stand-in to the meeting: a person who attends instead of an absent invitee. The stand-in sees the

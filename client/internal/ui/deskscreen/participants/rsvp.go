@@ -160,7 +160,7 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 func (pp *Pages) recordReplyForPerson(row admin.InviteeResponseRow, reply meeting.GiveRSVP) error {
 	reply.Person = row.ID
 	err := pp.services.Agenda.AnswerInvitation(pp.meeting.ID, reply)
-	if err == nil && row.Answer.Reply != "" {
+	if err == nil && row.Answer.Reply != "" && !row.IsImplied {
 		before := meeting.GiveRSVP{Person: row.ID, Reply: row.Answer.Reply, Reason: row.Answer.Reason, Name: row.Answer.Name, Position: row.Answer.Position}
 		give := func(a meeting.GiveRSVP) func() error {
 			return func() error { return pp.services.Agenda.AnswerInvitation(pp.meeting.ID, a) }
