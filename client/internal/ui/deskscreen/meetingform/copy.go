@@ -19,6 +19,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
 )
 
 // OpenCopyMeetingForm opens the form that creates a copy of the source meeting. The form is prefilled with the source's
@@ -28,6 +29,7 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 	mf.services.Device.OpenMeeting(source.ID)
 	m := admin.MeetingForm{Kind: source.Kind, Place: source.Place, Body: source.Body, HostUnit: source.HostUnit, FormOfAddress: mf.services.MeetingAdmin.MeetingEditorView(source.ID).Form.FormOfAddress}
 	m.Title, m.Starts = guessNextTitleAndStart(source.Title, source.Starts, mf.host.Now())
+	m.Starts = avoidDayOff(mf.services.RoomAdmin.Org().Room.DaysOff, source.Starts, m.Starts)
 	if !source.Ends.IsZero() {
 		m.Ends = source.Ends.AddDate(0, 0, daysBetween(source.Starts, m.Starts))
 	}
@@ -214,6 +216,14 @@ func guessNextTitleAndStart(title string, starts, now time.Time) (string, time.T
 		title = weekPattern().ReplaceAllString(title, "${1}"+strconv.Itoa(number))
 	}
 	return title, next
+}
+
+// avoidDayOff moves a proposed start to the next working day, unless the previous meeting was on a day off too.
+func avoidDayOff(calendar workday.Calendar, previous, next time.Time) time.Time {
+	if previous.IsZero() || !calendar.Is(previous) {
+		return next
+	}
+	return calendar.NextWorkday(next).Local()
 }
 
 // addWeeksInMonth adds a number of weeks to a date in the first week of a month. If the result would fall into the next

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
 )
 
 func TestInvalidFieldsShowErrors(t *testing.T) {
@@ -163,4 +164,15 @@ func TestFieldsSuggestRoomLists(t *testing.T) {
 			t.Error("the hall is not offered")
 		}
 	})
+}
+
+func TestCopyIsNotProposedForAHoliday(t *testing.T) {
+	april := func(day int) time.Time { return time.Date(2025, 4, day, 8, 0, 0, 0, workday.VietnamTimeZone) }
+	var calendar workday.Calendar
+	if got := avoidDayOff(calendar, april(23), april(30)); !got.After(april(31)) || !calendar.Is(got) {
+		t.Errorf("30 April became %v", got)
+	}
+	if got := avoidDayOff(calendar, april(13), april(20)); !got.Equal(april(20)) {
+		t.Errorf("a Sunday series moved to %v", got)
+	}
 }
