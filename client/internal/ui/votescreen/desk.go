@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -71,7 +72,7 @@ func (d *SecretaryPanel) Refresh(meetingID string, item agenda.ItemRow) bool {
 	rows := slices.DeleteFunc(slices.Clone(d.view.Votes), func(r votes.VoteRow) bool { return r.Item != item.ID })
 	var model []any
 	for _, r := range rows {
-		model = append(model, voteSummary(r), r.Question, r.State, r.CanEdit, r.CanRemove, r.ClosesAt)
+		model = append(model, voteSummary(r), r.Question, r.State, r.CanEdit, r.CanRemove, r.ClosesAt, d.lacksDraft(r))
 		followTimeLeft(d.timeLeftChip, liveDeadline(r))
 	}
 	return d.component.RebuildIfChanged(append(model, d.view.Total, item.ID, item.CanReadDocuments, d.view.CanPrepareVote, device.ErrorCode(d.lastErr)), func() fyne.CanvasObject { return d.build(rows) })
@@ -106,6 +107,9 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 			card.Chips = card.Chips[1:]
 		}
 		objects = append(objects, widget.NewCard(card, func() { d.openVotePage(r) }))
+		if d.lacksDraft(r) {
+			objects = append(objects, widget.NewText(i18n.T("vote.desk.no_draft"), widget.StyleSecondary.Colored(theme.NoticeColor)))
+		}
 		var buttons []fyne.CanvasObject
 		if r.CanEdit {
 			buttons = append(buttons, widget.NewButton(i18n.T("common.edit"), widget.ButtonPlain, func() { d.editVote(r.VoteRef) }).WithIcon(icons.Pencil))
@@ -131,6 +135,11 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(d.lastErr), i18n.T("common.close"), func() { d.showCommandResult(nil) }))
 	}
 	return widget.Column(4, objects...)
+}
+
+// lacksDraft reports whether an adoption names no draft although one can be chosen, for example after a later upload.
+func (d *SecretaryPanel) lacksDraft(r votes.VoteRow) bool {
+	return r.CanEdit && r.Kind == meeting.Adoption && r.Method == poll.Approve && r.TextTitle == "" && len(d.item.Documents) > 0
 }
 
 func (d *SecretaryPanel) openVotePage(vote votes.VoteRow) { d.chairPanel.OpenVotePage(vote.VoteRef) }

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
@@ -182,5 +183,22 @@ func TestSecretaryIsLedToTheRunningVote(t *testing.T) {
 	o.view = votesView(openVoteRow())
 	if d.NextStep("m").Run(); d.stack.Depth() != 1 || !showsText(canvas, openVoteRow().Question) {
 		t.Error("the step did not open the vote's page")
+	}
+}
+
+func TestDeskWarnsOfAdoptionWithoutDraft(t *testing.T) {
+	row, item := preparedVoteRow(), testItem()
+	row.Kind, row.Method, row.CanEdit = meeting.Adoption, poll.Approve, true
+	o := &fakeVotePanelActions{view: votesView(row)}
+	d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
+	for _, step := range []struct {
+		documents int
+		draft     string
+		warns     bool
+	}{{0, "", false}, {1, "", true}, {1, "Dự thảo", false}} {
+		item.Documents, o.view.Votes[0].TextTitle = make([]agenda.DocumentRow, step.documents), step.draft
+		if d.Refresh("m", item); showsText(canvas, i18n.T("vote.desk.no_draft")) != step.warns {
+			t.Errorf("want %+v", step)
+		}
 	}
 }
