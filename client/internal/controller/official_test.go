@@ -134,8 +134,8 @@ func TestMinutesFromClosingToIssued(t *testing.T) {
 	secretary.waitForMinutes(m.id, "the outdated submission", func(v officialdocs.View) bool { return v.Outdated && v.MainActions[0] == officialdocs.ActionSubmit })
 	secretary.waitFor("the request to submit again", func() bool {
 		return slices.ContainsFunc(secretary.Official.Inbox(), func(e officialdocs.InboxEntry) bool {
-			return e.Step == official.StepSubmit && e.State == official.Submitted
-		})
+			return e.NeedsResubmission()
+		}) && slices.ContainsFunc(secretary.Official.Rows(m.id), officialdocs.Row.NeedsResubmission)
 	})
 	expectErrorCode(t, awaitError(func(done func(error)) { chair.Official.Approve(v.Target, done) }), "official_outdated")
 	marks := chair.markOfficial(v.Target)

@@ -24,7 +24,8 @@ type Row struct {
 	// NeedsAction is true if it waits for the user's answer, approval or correction.
 	NeedsAction bool
 	// IsEditable is true if it is a draft, and the user is its secretary.
-	IsEditable bool
+	IsEditable  bool
+	IsSecretary bool
 }
 
 // Register is the list of the user's consultations: first those that wait for the user, then the latest.
@@ -50,14 +51,15 @@ func BuildRegister(v session.View, now time.Time) Register {
 // buildRow builds the row of a list entry. answeredHere is true if the device has an answer that the list may lack.
 func buildRow(m protocol.MeetingSummary, answeredHere bool, now time.Time) Row {
 	r := Row{ConsultationStatus: m.Consultation, ID: m.ID, Title: m.Title, Sent: m.Starts, Deadline: m.Ends}
+	r.IsSecretary = slices.Contains(m.Roles, string(meeting.Secretary))
 	if answeredHere {
 		r.Answer = protocol.AnswerGiven
 	}
 	switch meeting.ConsultationStage(r.Stage) {
 	case meeting.StageDraft:
-		r.IsEditable = slices.Contains(m.Roles, string(meeting.Secretary))
+		r.IsEditable = r.IsSecretary
 	case meeting.StageReturned:
-		r.IsEditable = slices.Contains(m.Roles, string(meeting.Secretary))
+		r.IsEditable = r.IsSecretary
 		r.NeedsAction = r.IsEditable
 	case meeting.StageSubmitted:
 		r.NeedsAction = slices.Contains(m.Roles, string(meeting.Chair))

@@ -66,7 +66,17 @@ func (svc *Service) meetingContext(meetingID string) agenda.MeetingContext {
 }
 
 // Rows returns the documents of a meeting in which the user has a part, as BuildRows does.
-func (svc *Service) Rows(meetingID string) []Row { return BuildRows(svc.meetingContext(meetingID)) }
+func (svc *Service) Rows(meetingID string) []Row {
+	rows := BuildRows(svc.meetingContext(meetingID))
+	for _, outdated := range svc.outdatedSubmissions() {
+		for i, r := range rows {
+			if outdated.Meeting == meetingID && outdated.Ref == r.Ref {
+				rows[i].Step = outdated.Step
+			}
+		}
+	}
+	return rows
+}
 
 // Document returns the view of one document. Whenever the document has changed, it fetches the remarks and the other
 // facts that only the server knows, and the device notifies its subscribers when they arrive.
@@ -143,6 +153,9 @@ func (svc *Service) Reload() {
 	defer svc.mu.Unlock()
 	if svc.cached != nil {
 		svc.cached.stale = true
+	}
+	for _, check := range svc.submissions {
+		check.requestedAt = time.Time{}
 	}
 }
 

@@ -46,6 +46,11 @@ type Row struct {
 	IsSigned bool
 }
 
+// NeedsResubmission reports whether the user must submit the document again, because its text has changed.
+func (r Row) NeedsResubmission() bool {
+	return r.State == official.Submitted && r.Step == official.StepSubmit
+}
+
 // Milestone records who took a step, and when. It is zero until the step is taken.
 type Milestone struct {
 	Name string
@@ -222,10 +227,7 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 		}
 	}
 	out.Marks, out.MarkedHash = marksOn(v, status)
-	isOutdated := status.Outdated && status.Document.Latest().File == v.File
-	out.Outdated = isOutdated && v.State == official.Submitted
-	canStillAct := v.State == official.Approved || v.State == official.Issued && c.State.AcceptsOfficialSubmission(ref)
-	out.ChangedSinceApproval = isOutdated && canStillAct
+	out.markOutdated(status.Outdated && status.Document.Latest().File == v.File, c.State.AcceptsOfficialSubmission(ref))
 	out.UnknownSerialYear, out.StatedSerial = status.UnknownSerialYear, status.StatedSerial
 	out.NextSerial, out.CanMail, out.Blanks, out.HasTemplate = status.NextSerial, status.Mail, status.Blanks, status.HasTemplate
 	out.Addressees, out.Source = status.Addressees, status.Source
@@ -239,6 +241,14 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	out.SignerRole, out.usesPaper = out.signerRole(v), usesPaper(c.State, ref)
 	out.MainActions, out.OtherActions = out.actions(c.State.AcceptsOfficialSubmission(ref))
 	return out
+}
+
+func (v *View) markOutdated(isOutdated, acceptsSubmission bool) {
+	v.Outdated = isOutdated && v.State == official.Submitted
+	v.ChangedSinceApproval = isOutdated && (v.State == official.Approved || v.State == official.Issued && acceptsSubmission)
+	if v.Outdated && v.Viewer.IsSecretary {
+		v.Step = official.StepSubmit
+	}
 }
 
 func usesPaper(s meeting.State, ref meeting.OfficialRef) bool {

@@ -134,7 +134,8 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, TaskSection: a.Tasks.ConclusionSection}
 	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports, OpenConclusion: a.Minutes.OpenConclusion, AddToLibrary: a.addToLibrary,
 		OpenReader: a.Reader.OpenWith, EmbedReader: a.Reader.Embed, OpenTab: a.openDocumentsTab, HasTab: a.hasDocumentsTab,
-		LacksTasks: a.Tasks.LacksTasks, HasOutdatedTasks: a.Tasks.HasOutdatedTasks, UnsavedConclusions: a.Minutes.UnsavedConclusions}
+		PreparesPoll: a.Consultations.IsSecretaryOf,
+		LacksTasks:   a.Tasks.LacksTasks, HasOutdatedTasks: a.Tasks.HasOutdatedTasks, UnsavedConclusions: a.Minutes.UnsavedConclusions}
 	a.Reader = readerscreen.Area{Shell: s, Services: services.Reader, OpenItem: a.openItemOrFolder,
 		OpenVersionComparison: a.VersionComparison.Open, OpenSideBySide: a.VersionComparison.OpenSideBySide,
 		OpenServiceCalls: a.Requests.Open, OpenOfficial: a.Reports.OpenOfficial, OpenHelp: a.OpenHelp,

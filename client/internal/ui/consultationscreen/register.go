@@ -39,6 +39,11 @@ func secondaryText(text string) fyne.CanvasObject {
 	return widget.NewText(text, widget.StyleSecondary.Colored(theme.SecondaryTextColor))
 }
 
+// IsSecretaryOf reports whether the user is a secretary of a consultation. It need not be loaded.
+func (a *Area) IsSecretaryOf(id string) bool {
+	return slices.ContainsFunc(a.Consultations.Register().Rows, func(r consultations.Row) bool { return r.ID == id && r.IsSecretary })
+}
+
 // IsConsultation reports whether an ID is that of one of the user's consultations.
 func (a *Area) IsConsultation(id string) bool {
 	return slices.ContainsFunc(a.Consultations.Register().Rows, func(r consultations.Row) bool { return r.ID == id })

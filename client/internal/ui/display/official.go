@@ -5,6 +5,8 @@ import (
 
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/official"
 )
 
 // OfficialName returns the kind of a document, and what distinguishes it from others of that kind.
@@ -21,4 +23,31 @@ func OfficialName(r officialdocs.Row) string {
 		return i18n.T("issuing.of_restricted_item", kind)
 	}
 	return kind
+}
+
+// OfficialState returns the label and the kind of the chip that shows where a document stands.
+func OfficialState(r officialdocs.Row) (string, widget.ChipKind) {
+	switch {
+	case r.Returned:
+		return i18n.T("issuing.state_returned"), widget.ChipNeutral
+	case r.NeedsResubmission():
+		return i18n.T("inbox.submit_again"), widget.ChipNeutral
+	case r.State == official.Draft:
+		return i18n.T("issuing.state_correction"), widget.ChipNeutral
+	case r.State == official.Submitted:
+		return i18n.T("issuing.state_submitted"), widget.ChipNeutral
+	case r.Step == official.StepSeal:
+		return i18n.T("issuing.to_be_sealed"), widget.ChipNeutral
+	case r.State == official.Approved && r.IsSigned:
+		return i18n.T("issuing.awaits_issue"), widget.ChipNeutral
+	case r.State == official.Approved:
+		return i18n.T("issuing.state_approved"), widget.ChipNeutral
+	case r.State == official.Issued:
+		return i18n.T("issuing.state_issued"), widget.ChipPositive
+	case r.State == official.Replaced:
+		return i18n.T("issuing.state_replaced"), widget.ChipNeutral
+	case r.State == official.Cancelled:
+		return i18n.T("issuing.state_cancelled"), widget.ChipNeutral
+	}
+	return i18n.T("issuing.state_draft"), widget.ChipNeutral
 }

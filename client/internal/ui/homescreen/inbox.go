@@ -15,7 +15,6 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
-	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
 
@@ -133,7 +132,7 @@ func inboxChips(r inbox.Row, today time.Time) []*widget.Chip {
 		return []*widget.Chip{widget.NewChip(i18n.T("task.today"), widget.ChipWaiting)}
 	case !due.IsZero():
 		return []*widget.Chip{widget.NewChip(i18n.T("inbox.due", datefmt.DayAndMonth(due)), widget.ChipWaiting)}
-	case r.Kind == inbox.SubmitOfficial && r.Official.State == official.Submitted:
+	case r.Official.NeedsResubmission():
 		return []*widget.Chip{widget.NewChip(i18n.T("inbox.submit_again"), widget.ChipWaiting)}
 	case r.Official.Returned:
 		return []*widget.Chip{widget.NewChip(i18n.T("issuing.state_returned"), widget.ChipWaiting)}

@@ -36,8 +36,9 @@ type Area struct {
 	// LacksTasks reports whether the tasks in an item's conclusion still have to be assigned.
 	LacksTasks func(meetingID string, item meeting.ItemID) bool
 	// OpenTab shows the tab for documents of a meeting's page. HasTab reports whether that is the user's result of NewTab.
-	OpenTab func(meetingID string)
-	HasTab  func(meetingID string) bool
+	OpenTab      func(meetingID string)
+	HasTab       func(meetingID string) bool
+	PreparesPoll func(id string) bool // whether the user is a secretary of that poll
 	// LoadDesk restarts at a meeting's documents in the program that has the secretary's forms. It is nil in that program.
 	LoadDesk func(meetingID string)
 	// OpenSignDialog signs a file in a role with a key on this device. It is nil if the device cannot sign. The
@@ -78,6 +79,10 @@ func (a *Area) openDocument(key documentKey, page int, subscribes bool) {
 	}
 	if subscribes {
 		a.Device.OpenMeeting(key.meetingID)
+	}
+	if page == 0 && a.LoadDesk == nil && a.Shell.ShowsTables() && a.PreparesPoll(key.meetingID) {
+		a.openEditor(key, subscribes)
+		return
 	}
 	v := &officialPage{hasSubscribed: subscribes}
 	v.document = a.newDocument(key, func() bool { return a.Shell.TopView() == shell.View(v) })

@@ -263,7 +263,7 @@ func (v *document) buildOtherVersions() (out []fyne.CanvasObject) {
 		title := i18n.T("issuing.version", row.Version)
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: title, Subtitle: numberText(row), Chips: []*widget.Chip{stateChip(row)}, ShowChevron: true}
 		out = append(out, widget.NewCard(data, func() {
-			label, _ := stateLabel(row)
+			label, _ := display.OfficialState(row)
 			v.OpenReader(display.ReaderOptions{File: fileOf(row.Target, display.JoinWithDots(label, display.OfficialName(row)))})
 		}))
 	}

@@ -104,7 +104,7 @@ func (v *officialPage) buildFooter() fyne.CanvasObject {
 		label = i18n.T("issuing.details_with_remarks", len(v.view.Remarks))
 	}
 	details := widget.NewButton(label, widget.ButtonPlain, func() { v.showPDF(false) })
-	state, _ := stateLabel(v.view.Row)
+	state, _ := display.OfficialState(v.view.Row)
 	rows := []fyne.CanvasObject{widget.Row(8, 0, widget.NewText(display.JoinWithDots(state, stepText(v.view.Row)), widget.StyleBody), details)}
 	if buttons := v.buildButtons(v.view.MainActions, v.view.Step.NeedsAction()); len(buttons) > 0 {
 		rows = append(rows, widget.NewWrappingRow(8, buttons...))

@@ -246,3 +246,8 @@ func (v *document) confirmIssue(mail bool) {
 	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("issuing.issue_ask"), HelpText: help, YesLabel: label, NoLabel: i18n.T("common.cancel")},
 		func() { v.Official.Issue(t, mail, changed, v.startRequest("issuing.busy")) })
 }
+
+func (v *document) edit() {
+	v.reloadWhenShown = true
+	v.openEditor(documentKey{v.meetingID, v.ref}, false)
+}

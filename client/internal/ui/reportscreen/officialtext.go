@@ -25,32 +25,8 @@ func failureText(err error) string {
 	return i18n.ErrorMessage(err)
 }
 
-func stateLabel(r officialdocs.Row) (string, widget.ChipKind) {
-	switch {
-	case r.Returned:
-		return i18n.T("issuing.state_returned"), widget.ChipNeutral
-	case r.State == official.Draft:
-		return i18n.T("issuing.state_correction"), widget.ChipNeutral
-	case r.State == official.Submitted:
-		return i18n.T("issuing.state_submitted"), widget.ChipNeutral
-	case r.Step == official.StepSeal:
-		return i18n.T("issuing.to_be_sealed"), widget.ChipNeutral
-	case r.State == official.Approved && r.IsSigned:
-		return i18n.T("issuing.awaits_issue"), widget.ChipNeutral
-	case r.State == official.Approved:
-		return i18n.T("issuing.state_approved"), widget.ChipNeutral
-	case r.State == official.Issued:
-		return i18n.T("issuing.state_issued"), widget.ChipPositive
-	case r.State == official.Replaced:
-		return i18n.T("issuing.state_replaced"), widget.ChipNeutral
-	case r.State == official.Cancelled:
-		return i18n.T("issuing.state_cancelled"), widget.ChipNeutral
-	}
-	return i18n.T("issuing.state_draft"), widget.ChipNeutral
-}
-
 func stateChip(r officialdocs.Row) *widget.Chip {
-	label, kind := stateLabel(r)
+	label, kind := display.OfficialState(r)
 	if r.Step.NeedsAction() {
 		kind = widget.ChipWaiting
 	}

@@ -185,7 +185,7 @@ func (r registerRow) cells() []table.Cell {
 	case r.Ref.Item != "":
 		subject.Text = i18n.JoinWithDots(i18n.T("state.restricted"), r.MeetingTitle)
 	}
-	state := table.ChipCell(stateLabel(r.Row))
+	state := table.ChipCell(display.OfficialState(r.Row))
 	if r.Step.NeedsAction() {
 		state.Chip = widget.ChipWaiting
 	}

@@ -57,20 +57,11 @@ func (a *Area) ConsultationSection(id string) display.Section {
 	canAdd := len(rows) > 0 && a.Agenda.Meeting(id).IsSecretary && a.Shell.Options.PickFiles != nil
 	return display.Section{Model: []any{rows, canAdd}, Draw: func() (out []fyne.CanvasObject) {
 		for _, r := range rows {
-			out = append(out, widget.NewCard(documentCard(r), func() { a.openPollDocument(r) }))
+			out = append(out, widget.NewCard(documentCard(r), func() { a.OpenOfficial(r.Meeting, r.Ref, 0) }))
 		}
 		if canAdd {
 			out = append(out, linkCard(icons.Plus, "issuing.add", "issuing.add_what", func() { a.addOwnText(id) }))
 		}
 		return out
 	}}
-}
-
-// openPollDocument takes a secretary at the desk straight to the editor.
-func (a *Area) openPollDocument(r officialdocs.Row) {
-	if a.LoadDesk == nil && a.Shell.ShowsTables() && a.Agenda.Meeting(r.Meeting).IsSecretary {
-		(&document{Area: a, meetingID: r.Meeting, ref: r.Ref}).edit()
-		return
-	}
-	a.OpenOfficial(r.Meeting, r.Ref, 0)
 }

@@ -85,3 +85,13 @@ func TestSignerOutsideTheMeetingSeesTheApprovalAndSigns(t *testing.T) {
 	press(s, "issuing.upload_signed")
 	expectText(s, i18n.T("issuing.signed_chair", "Cao Xuân Đĩnh"))
 }
+
+func TestPollsDocumentOpensWithItsTextFromAList(t *testing.T) {
+	s := screentest.New(t, fakeAfter(secretaryID)(), screentest.DeskOptions(), screentest.DeskSize)
+	a := screensUnderTest(s)
+	a.HasTab, a.PreparesPoll = func(string) bool { return false }, func(string) bool { return true }
+	a.OpenFromList("m", meeting.OfficialRef{Type: official.Notice}, 0, false)
+	if p, ok := a.Shell.TopView().(*editorPage); !ok || p.doc.ref.Type != official.Notice || !p.hasSubscribed {
+		t.Errorf("got %T", a.Shell.TopView())
+	}
+}

@@ -86,7 +86,7 @@ func (t *tab) Close() {
 // Refresh implements pane.Tab.
 func (t *tab) Refresh() {
 	t.meeting, t.rows = t.Agenda.Meeting(t.meetingID), t.Official.Rows(t.meetingID)
-	if len(t.rows) == 0 {
+	if len(t.rows) == 0 || t.isSingle && t.indexOf(t.doc.ref) < 0 {
 		t.root.RebuildIfChanged("", func() fyne.CanvasObject { return widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil) })
 		return
 	}
@@ -247,9 +247,9 @@ func (t *tab) buildPicker() fyne.CanvasObject {
 	return dropdown.New("", options, t.indexOf(t.doc.ref), func(i int) { t.openInTab(documentKey{t.meetingID, rows[i].Ref}) })
 }
 
-// listState is like stateLabel, but names the pending step of an approved document. A text that nobody has touched is grey.
+// listState is like display.OfficialState, but names the pending step of an approved document. A text that nobody has touched is grey.
 func listState(r officialdocs.Row) (string, widget.ChipKind) {
-	label, kind := stateLabel(r)
+	label, kind := display.OfficialState(r)
 	if r.State == official.Approved && r.Step != official.StepSeal {
 		label = i18n.T(stages[stageOf(r)].waitingKey)
 	}
@@ -287,15 +287,22 @@ func (a *Area) DossierSection(meetingID string) (section display.Section, missin
 type editorPage struct {
 	shell.LiveView
 	*tab
-	step pane.Step
+	step          pane.Step
+	hasSubscribed bool // see OpenFromList
 }
 
-func (v *document) edit() {
-	p := &editorPage{}
-	p.tab = v.newTab(v.meetingID, v.Shell.Update, func() bool { return true })
-	p.isSingle, v.reloadWhenShown = true, true
-	p.selectDocument(v.ref)
-	v.Shell.Push(p)
+func (a *Area) openEditor(key documentKey, hasSubscribed bool) {
+	p := &editorPage{tab: a.newTab(key.meetingID, a.Shell.Update, func() bool { return true }), hasSubscribed: hasSubscribed}
+	p.isSingle = true
+	p.selectDocument(key.ref)
+	p.doc.onRemoved = a.Shell.Pop
+	a.Shell.Push(p)
+}
+
+func (p *editorPage) Close() {
+	if p.tab.Close(); p.hasSubscribed {
+		p.Device.LeaveMeeting(p.meetingID)
+	}
 }
 
 func (p *editorPage) Title() string { return p.doc.Title() }

@@ -45,7 +45,7 @@ var stages = [...]struct{ verbKey, waitingKey string }{
 // stageOf returns the stage of a secretary's row.
 func stageOf(r officialdocs.Row) workStage {
 	switch {
-	case r.State == official.Submitted:
+	case r.State == official.Submitted && !r.NeedsResubmission():
 		return stageApprove
 	case r.State == official.Issued, r.Step == official.StepIssue, r.Step == official.StepSeal:
 		return stageIssue
