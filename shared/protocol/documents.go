@@ -91,7 +91,7 @@ type (
 		MissingTextCount int           `json:"missing_text_count,omitempty"`
 		// Omissions lists what the uploaded file has and the converted document lacks, with one entry for each kind.
 		Omissions []Omission `json:"omissions,omitempty"`
-		// Title and Kind are read from the letterhead of page 1. They are empty without one, and with a SecrecyStamp.
+		// Title and Kind are read from the letterhead of page 1. They are empty without one, and with a SecrecyStamp or StampPending.
 		Title string `json:"title,omitempty"`
 		Kind  string `json:"kind,omitempty"`
 		// SecrecyStamp is the meeting.Grade of a stamp such as "MẬT" in the text of the first pages, or empty.
