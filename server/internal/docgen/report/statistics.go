@@ -97,8 +97,13 @@ func sentence(format string, values ...any) string {
 	return fmt.Sprintf(format, formatted...)
 }
 
+// periodText ends a period that is still running on the day of the report.
 func (s Statistics) periodText() string {
-	return "từ ngày " + datefmt.Day(string(s.From)) + " đến ngày " + datefmt.Day(string(s.Until))
+	until := string(s.Until)
+	if today := s.At.In(s.Office.Zone).Format(time.DateOnly); today >= string(s.From) {
+		until = min(until, today)
+	}
+	return "từ ngày " + datefmt.Day(string(s.From)) + " đến ngày " + datefmt.Day(until)
 }
 
 // scope says which meetings the figures cover, and what they leave out.

@@ -115,3 +115,11 @@ func TestStatisticsAsAWorkbook(t *testing.T) { // [H42]
 		}
 	}
 }
+
+func TestRunningPeriodEndsOnTheDayOfTheReport(t *testing.T) {
+	var s Statistics
+	s.From, s.Until, s.At, s.Office.Zone = "2027-01-01", "2027-12-31", time.Date(2027, 2, 3, 8, 0, 0, 0, time.UTC), time.UTC
+	if got := s.periodText(); got != "từ ngày 01/01/2027 đến ngày 03/02/2027" {
+		t.Error(got)
+	}
+}
