@@ -47,6 +47,7 @@ type itemEvent struct {
 	question                   floor.QuestionID
 	// askedEarlier marks a question from an earlier sitting.
 	askedEarlier bool
+	arrivedLate  bool // see Question.ArrivedLate
 	vote         meeting.VoteID
 	change       *AgendaChange
 }
@@ -230,7 +231,7 @@ func (b *meetingRecordBuilder) placeQuestion(item meeting.ItemID, id floor.Quest
 	h, f := b.item(item), b.state.Contents[item].Floor
 	q, _ := f.Question(id)
 	question := next
-	question.question = id
+	question.question, question.arrivedLate = id, q.State == floor.Asked && item != b.state.Current
 	for _, other := range b.items { // the question may have moved
 		if slices.ContainsFunc(other.entries, func(x itemEvent) bool { return x.question == id && x.sitting != next.sitting }) {
 			question.askedEarlier = true

@@ -195,6 +195,8 @@ type Question struct {
 	Text             string
 	// AskedEarlier is true if the question is from an earlier sitting, so the asker need not be present.
 	AskedEarlier bool
+	// ArrivedLate is true if the question reached the server when its item was no longer running.
+	ArrivedLate bool
 	// Answered is true if the chair marked it as answered or the addressee got the floor for it.
 	Answered bool
 }

@@ -174,6 +174,9 @@ func (s MeetingData) questionText(q record.Question) string {
 	if q.AskedEarlier {
 		text = fmt.Sprintf("- Chất vấn đã nêu trước buổi này của %s đối với %s: “%s”.", s.nameWithHonorific(q.Asker), s.nameWithHonorific(q.Addressee), q.Text)
 	}
+	if q.ArrivedLate {
+		text += " Câu hỏi được ghi nhận sau phần thảo luận nội dung này."
+	}
 	if q.Answered {
 		return text + " Câu hỏi được trả lời tại buổi họp."
 	}

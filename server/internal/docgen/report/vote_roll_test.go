@@ -101,3 +101,13 @@ func TestMinutesNameTheStandInWhoPresents(t *testing.T) {
 		wantInDocument(t, s.documentTextsByKind()["minutes"], want, "Trình bày: ", "Trình bày: Đồng chí Hoàng Văn Thay")
 	}
 }
+
+func TestMinutesSayThatAQuestionArrivedAfterItsItem(t *testing.T) {
+	for item, isLate := range map[meeting.ItemID]bool{"fee": true, "road": false} {
+		s := newCommune(t)
+		s.open(sevenMembers...).mustExecute(chairman, setItem("fee", meeting.Running), meeting.EnableQuestions{On: true})
+		s.at(24, 9, 0).mustExecute(chairman, setItem("road", meeting.Running))
+		s.mustExecute("m4", meeting.AskQuestion{Item: item, Question: "q", To: "m3", Text: "Khi nào thu?", Sitting: 1})
+		wantInDocument(t, s.documentTextsByKind()["minutes"], isLate, "ghi nhận sau phần thảo luận")
+	}
+}
