@@ -74,6 +74,7 @@ func (j *Job) propose(ctx context.Context, e dossierEntry, out *protocol.Archive
 	if !d.IsValid() {
 		d = protocol.DossierDocument{Hash: e.hash, Title: e.Subject}
 	}
+	d.Title += e.versionLabel
 	out.Documents = append(out.Documents, d)
 	return err
 }
