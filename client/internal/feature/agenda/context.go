@@ -203,6 +203,7 @@ func (c MeetingContext) CurrentPresentation() PresentationView {
 		v, _ := d.Version(pos.Place.Version)
 		out.DocumentTitle, out.PageCount, out.HasNewerVersion = d.Title, v.Pages, d.LatestVersion().Number > v.Number
 	}
+	out.PresenterIsAbsent = content.Presenter != "" && !c.State.IsPresent(content.Presenter)
 	out.PageTurnUnsent = out.UserIsPresenter && HasDelayed(c, func(show meeting.ShowPage) bool { return show.Item == c.State.Current })
 	return out
 }

@@ -202,6 +202,8 @@ type PresentationView struct {
 	DocumentTitle string
 	PageCount     int
 	PresenterName string
+	// PresenterIsAbsent is true if the roll call does not have the presenter in the room.
+	PresenterIsAbsent bool
 	// UserIsPresenter means that the user controls the presentation.
 	UserIsPresenter bool
 	// HasNewerVersion means that the document has a newer version than the presented one.

@@ -43,7 +43,6 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	out.CanUndoSittingOpening = c.WouldCommandChangeState(meeting.EndSitting{Undo: true})
 	out.CanCloseMeeting = c.WouldCommandChangeState(meeting.Close{})
 	out.ProjectorMode, out.CanSetProjectorMode, out.HasSeats = s.ProjectorView, c.WouldAcceptCommand(meeting.SetProjectorView{}), s.Seating.Shape != seating.NoSeatingPlan
-	out.PresenterIsAbsent = s.Contents[s.Current].Presenter != "" && !s.IsPresent(s.Contents[s.Current].Presenter)
 	out.DraftConclusions = c.ItemsWithDraftConclusion()
 	out.CanHandOverChair = slices.ContainsFunc(out.ChairCandidates, func(p device.PersonRow) bool { return c.WouldCommandChangeState(meeting.PassChair{To: p.ID}) })
 	out.TotalPlannedTime, out.TotalUsedTime = sumAgendaDurations(out.Items)

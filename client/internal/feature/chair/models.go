@@ -118,8 +118,6 @@ type ConsoleView struct {
 	HiddenFromProjector bool
 	// TotalPlannedTime excludes postponed and withdrawn items. TotalUsedTime covers all items.
 	TotalPlannedTime, TotalUsedTime time.Duration
-	// PresenterIsAbsent is true if the roll call does not have the presenter in the room.
-	PresenterIsAbsent bool
 }
 
 // ProjectorView is the view model of the room's projector. It contains only what everyone in the room may see.

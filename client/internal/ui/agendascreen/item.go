@@ -39,7 +39,9 @@ func (v *Page) buildItem() fyne.CanvasObject {
 	}
 	if i.IsCurrent && i.CanReadDocuments {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.Clock}, Title: itemTimeLeft(i)}
-		if name := m.Presenting.PresenterName; name != "" {
+		if name := m.Presenting.PresenterName; m.Presenting.PresenterIsAbsent {
+			data.Subtitle = i18n.Join(": ", i18n.T("chair.presenter_absent"), name)
+		} else if name != "" {
 			data.Subtitle = i18n.Join(": ", i18n.T("agenda.presenting_now"), name)
 		}
 		objects = append(objects, v.withFollowButton(widget.NewCard(data, nil)))

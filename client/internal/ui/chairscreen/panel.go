@@ -94,7 +94,7 @@ func (p *panel) activity() (caption, name string) {
 		return i18n.T("floor.speaks"), p.speaker().Name
 	case s.view.Stage == chair.StageVote:
 		return i18n.T("agenda.item", s.floor.View().ItemNumber), i18n.T("vote.title")
-	case s.view.PresenterIsAbsent:
+	case s.view.Presenting.PresenterIsAbsent:
 		return i18n.T("chair.presenter_absent"), s.view.Presenting.PresenterName
 	case s.view.Presenting.PresenterName != "":
 		return i18n.T("reader.tab_presented"), s.view.Presenting.PresenterName
