@@ -29,6 +29,8 @@ type VoteInMatter struct {
 	Tellers           []EligibleVoter
 	HeadTeller        meeting.PersonID // one of Tellers, or ""
 	AbsentTellerNames []string
+	// AwaitsAmendedText is true for an announced amendment while its draft must be replaced before it can be adopted.
+	AwaitsAmendedText bool
 	// RecusedNames lists those who have a conflict of interest.
 	RecusedNames []string
 	// CanAnnul is true even if later votes prevent it, so that the refusal can explain the next step.
@@ -46,6 +48,7 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll p
 		CanAnnul: isAnnounced && c.State.MayChair(c.Me) && c.State.Phase != meeting.Closed}
 	out.CanAppointTellers = (v.Plan.Poll.Mode == poll.Secret || v.Plan.Kind == meeting.Election || out.IsManual) &&
 		!v.State.IsVoid() && c.State.Phase != meeting.Draft && c.WouldAcceptCommand(meeting.AppointTellers{Item: item, Vote: v.ID})
+	out.AwaitsAmendedText = isAnnounced && c.awaitsAmendedText(item, v.Plan)
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
 		out.Obstacle = c.openingObstacle(item, v)
 	}
@@ -58,6 +61,12 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll p
 			out.AbsentTellerNames = append(out.AbsentTellerNames, c.PersonName(who))
 		}
 	}
+}
+
+func (c meetingContext) awaitsAmendedText(item meeting.ItemID, plan meeting.VotePlan) bool {
+	return plan.Kind == meeting.Amendment && item == c.State.Current && slices.ContainsFunc(c.State.Contents[item].Votes, func(v meeting.Voting) bool {
+		return v.State == meeting.Prepared && v.Plan.About.Document == plan.About.Document && c.openingObstacle(item, v) == meeting.NeedsAmendedText
+	})
 }
 
 // openingObstacle returns why the chair cannot open a vote, or "". It omits the general refusals, such as the one for an item

@@ -74,7 +74,10 @@ func Open(host Host, view votes.ManualTallyView) {
 		for i, field := range f.countFields {
 			counts[i] = field
 		}
-		objects = append(objects, pane.EqualColumnsOrStack(theme.Gap, 180, counts...))
+		if view.Method == poll.Approve { // other labels, such as candidates with their posts, need a row each
+			counts = []fyne.CanvasObject{pane.EqualColumnsOrStack(theme.Gap, 180, counts...)}
+		}
+		objects = append(objects, counts...)
 		if f.ballotsCastField != nil {
 			objects = append(objects, f.ballotFields()...)
 		} else {
