@@ -89,6 +89,9 @@ func (svc *Service) Document(meetingID string, ref meeting.OfficialRef) View {
 			if fetch.errorCode = device.ErrorCode(err); err == nil {
 				fetch.status = status
 			}
+			if fetch.status.Document.Latest().State == official.Submitted { // its text may change while the chair reads it
+				time.AfterFunc(submissionCheckInterval, func() { svc.expire(fetch) })
+			}
 			svc.mu.Unlock()
 			if slices.ContainsFunc(status.Addressees, func(a protocol.Addressee) bool { return a.Email == protocol.EmailWaiting }) {
 				time.AfterFunc(mailPollInterval, func() { svc.expire(fetch) })

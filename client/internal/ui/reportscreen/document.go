@@ -105,6 +105,9 @@ func (v *document) replaceFile(before officialdocs.View) {
 	v.closePages()
 	v.pages = nil
 	v.fileReplaced = before.State == official.Submitted && v.view.State == official.Submitted && !v.view.Viewer.IsSecretary
+	if v.fileReplaced {
+		v.failure = "" // it was about the previous file
+	}
 	if v.view.Hash == "" && v.view.MarkedHash == "" {
 		return
 	}

@@ -326,6 +326,7 @@ func TestApprovingNeedsTheCurrentPDFAndTheServer(t *testing.T) {
 func TestChairIsToldWhenTheFileIsReplaced(t *testing.T) {
 	s := startOnMinutes(t, fakeAfter(chairID, submitted))
 	s.Fake.Official.Text = "edited"
+	screensUnderTest(s).Shell.TopView().(*officialPage).failure = i18n.Refusal("official_outdated")
 	advance(&s.Fake.Official, submitted)
 	s.Update()
 	expectText(s, i18n.T("issuing.file_replaced"))

@@ -54,7 +54,7 @@ func (v *questionsPage) Draw() fyne.CanvasObject {
 		objects = append(objects, v.refusedPanel(q))
 	}
 	if len(v.data.People) == 0 {
-		objects = append(objects, widget.EmptyState(icons.Send, i18n.T("question.closed"), "", nil))
+		objects = append(objects, widget.EmptyState(icons.Send, i18n.T("question.closed"), i18n.T("question.closed_help"), nil))
 	} else {
 		objects = append(objects, widget.NewText(i18n.T("question.whom"), widget.StyleHeading))
 	}
