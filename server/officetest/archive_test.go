@@ -157,7 +157,7 @@ func TestIndexDoesNotCallATypedDocumentWithAnAnnexAScan(t *testing.T) { // [X5]
 			text += strings.Join(strings.Fields(o.requirePDFA(data)), " ")
 		}
 	}
-	if !strings.Contains(text, "của tài liệu ở trên") || strings.Contains(text, "của bản quét") || !strings.Contains(text, "Sở Tài chính") || !strings.Contains(text, "Báo cáo quý I") {
+	if !strings.Contains(text, "của tài liệu ở trên") || strings.Contains(text, "của bản quét") || !strings.Contains(text, "SỞ TÀI CHÍNH") || !strings.Contains(text, "Báo cáo quý I") {
 		t.Errorf("the copy and the index have: %s", text)
 	}
 }
