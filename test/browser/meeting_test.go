@@ -186,7 +186,7 @@ func (s *desktopAndBrowserMeeting) joinAndOpenMeeting() {
 	s.press(label("chair.open_meeting"))
 	s.press(label("attendance.open_anyway"))
 	s.press(label("chair.start_item", "1"))
-	s.waitForText(label("reader.tab_presented"))
+	s.waitForText(label("chair.presenter_absent"))                                                         // the reporter has not checked in
 	s.sendAsChair(meeting.GivePresenter{Item: s.item, To: meeting.PersonID(s.personWithRole("chair").ID)}) // the item starts with its reporter
 	s.waitForText(s.personWithRole("chair").Name)
 	s.portraitTab.followPresenter(s.referencePages, 1)
