@@ -252,6 +252,7 @@ func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sitt
 	h, details := b.item(id), b.state.ItemDetails(id)
 	out := Item{ID: id, Number: number, Title: details.Title, Unit: details.Unit, UnitID: details.UnitID, Restricted: b.state.Items[id].Restricted,
 		Audience: slices.Sorted(maps.Keys(h.audience)), Sittings: h.sittingNumbers, Chair: b.lastChairOf(h), Conclusion: b.conclusion(id)}
+	out.Parent, out.Kind = b.state.Items[id].Parent, b.state.Items[id].Kind
 	if len(h.sittingNumbers) == 0 {
 		out.Audience = b.state.Items[id].Audience
 	}

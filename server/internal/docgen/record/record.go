@@ -130,6 +130,8 @@ const (
 // Item is the record of one agenda item.
 type Item struct {
 	ID                  meeting.ItemID
+	Parent              meeting.ItemID // empty for a top-level item
+	Kind                meeting.ItemKind
 	Number, Title, Unit string
 	UnitID              org.UnitID // empty for an agency outside the tree
 	// Restricted is true if only some participants may see the item. Except in the item's separate minutes, documents

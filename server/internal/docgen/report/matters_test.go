@@ -60,8 +60,8 @@ func TestDocumentsStateTheOutcomeOfAMatter(t *testing.T) {
 				s.t.Errorf("the second round changed the protocol of the first")
 			}
 		}, []string{"protocols: Ban kiểm phiếu: đồng chí Lê Văn D.", "protocols: Số người cần bầu: 2", "protocols: Trúng cử: Ông Giáp; còn thiếu 1 người.",
-			"protocols: (vòng 2)", "protocols: Lê Văn E.", "protocols: Số người cần bầu: 1.\nSố phiếu thu được: 6.",
-			"protocols: Số phiếu hợp lệ: 5. Số phiếu không hợp lệ: 1.\nCó mặt không gửi phiếu: 1.\n", "protocols: Trúng cử: Ông Giáp, Ông Bính.",
+			"protocols: (vòng 2)", "protocols: Lê Văn E.", "protocols: Số người cần bầu: 1. Số phiếu thu được: 6.",
+			"protocols: Số phiếu hợp lệ: 5. Số phiếu không hợp lệ: 1. Có mặt không gửi phiếu: 1.\n", "protocols: Trúng cử: Ông Giáp, Ông Bính.",
 			"protocols: Xác nhận của Ban kiểm phiếu", "protocols: Lê Văn D.", "minutes: Bầu cử (vòng 2)", "minutes: không hợp lệ 01", "minutes! biểu quyết lại",
 			"notice: Bầu cử: “Bầu tổ thẩm định”. Trúng cử: Ông Giáp, Ông Bính.", "notice! Bà Ất"}},
 		"an amended draft that is replaced after its adoption": {func(s *meetingScript) {

@@ -34,7 +34,7 @@ func (s MeetingData) itemPart(item record.Item) decree30.BlockGroup {
 	if last := indexOfPostponementOrWithdrawal(item); last >= 0 { // it follows the conclusion
 		entries = slices.Delete(slices.Clone(entries), last, last+1)
 	}
-	out.Blocks = append(out.Blocks, s.entryBlocks(entries)...)
+	out.Blocks = append(append(out.Blocks, s.entriesIntro(item)...), s.entryBlocks(entries)...)
 	out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "concluded", Blocks: s.conclusionBlocks(item.Conclusion)})
 	if last := indexOfPostponementOrWithdrawal(item); last > 0 && len(s.Meeting.Sittings) > 1 && item.Entries[last].Sitting != item.Entries[last-1].Sitting {
 		out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "outcome sitting", Blocks: []decree30.Block{sittingLine(item.Entries[last].Sitting)}})
@@ -43,6 +43,24 @@ func (s MeetingData) itemPart(item record.Item) decree30.BlockGroup {
 		out.Blocks = append(out.Blocks, paragraphPart("outcome", text))
 	}
 	return out
+}
+
+// entriesIntro returns a line that keeps a note without a speaker from reading as the reporter's words, or one that
+// explains a heading with nothing below it.
+func (s MeetingData) entriesIntro(item record.Item) []decree30.Block {
+	if len(item.Entries) > 0 {
+		if first := item.Entries[0].Speech; first != nil && first.Speaker.Name == "" && item.Reporter.Name != "" && len(s.Meeting.Sittings) == 1 {
+			return []decree30.Block{paragraphPart("notes", s.terms("Ghi nhận tại phiên họp:"))}
+		}
+		return nil
+	}
+	// A group of items may have one record, and a vote that is not announced has no entry.
+	isGrouped := item.Parent != "" || slices.ContainsFunc(s.Meeting.Items, func(i record.Item) bool { return i.Parent == item.ID })
+	hasRecord := item.Reporter.Name != "" || item.Conclusion.Text != "" || len(item.VoteSettings) > 0
+	if item.Outcome != record.Finished || item.Kind == meeting.ItemOther || hasRecord || isGrouped {
+		return nil
+	}
+	return []decree30.Block{paragraphPart("nothing", "Không có ý kiến hay kết luận nào được ghi lại.")}
 }
 
 // itemHeading returns the heading of an item in the minutes and in the notice.

@@ -71,7 +71,7 @@ func (v Vote) protocol() decree30.Document {
 	heading := func(text string) []decree30.Block { return []decree30.Block{decree30.Heading{Text: text, Level: 1}} }
 	return decree30.Document{Title: title, Created: v.Voting.Closed.In(v.Zone), FontSize: 13,
 		Kind: strings.ToUpper(title), Subject: subject,
-		Body: slices.Concat(v.contextBlocks(), decree30.Paragraphs(v.text),
+		Body: slices.Concat(v.contextBlocks(),
 			heading("I. THÀNH PHẦN"), v.attendanceBlocks(), decree30.Paragraphs(v.tellers),
 			heading("II. KẾT QUẢ"), v.resultBlocks(), v.verdictBlocks(), evidence)}
 }
@@ -92,7 +92,8 @@ func (v Vote) verdictBlocks() []decree30.Block {
 	return out
 }
 
-// contextBlocks states the time, venue, meeting, mode and rule of the vote.
+// contextBlocks states the time, venue, meeting, mode, rule and text of the vote. Related facts share a paragraph here and
+// below, so that a show of hands usually fits on the page that is signed.
 func (v Vote) contextBlocks() []decree30.Block {
 	x := v.Voting
 	from, to := x.Opened.In(v.Zone), x.Closed.In(v.Zone)
@@ -102,16 +103,15 @@ func (v Vote) contextBlocks() []decree30.Block {
 	} else if !sameDay(from, to) {
 		when = fmt.Sprintf("từ %s, %s đến %s, %s", datefmt.LongTime(from), datefmt.LongDate(from), datefmt.LongTime(to), datefmt.LongDate(to))
 	}
-	out := []decree30.Block{decree30.Paragraph("Thời gian: " + when + ".")}
 	if v.Place != "" && !x.Plan.InAdvance {
-		out = append(out, decree30.Paragraph("Địa điểm: "+v.Place+"."))
+		when += ". Địa điểm: " + v.Place
 	}
 	title := v.Meeting
 	if label := v.terms("Phiên họp"); !strings.HasPrefix(title, label) {
 		title = label + ": " + title
 	}
-	return append(out, decree30.Paragraph(title+"."), decree30.Paragraph("Nội dung "+v.Number+": "+v.Item+"."),
-		decree30.Paragraph("Hình thức: "+capitalize(v.votingMethodText())+"."), decree30.Paragraph(v.translatePhrase(v.Result.Rule.SourcePhrase())+"."))
+	return []decree30.Block{decree30.Paragraph("Thời gian: " + when + "."), decree30.Paragraph(title + ". Nội dung " + v.Number + ": " + v.Item + "."),
+		decree30.Paragraph(strings.TrimSpace("Hình thức: " + capitalize(v.votingMethodText()) + ". " + v.translatePhrase(v.Result.Rule.SourcePhrase()) + ". " + v.text))}
 }
 
 func sameDay(a, b time.Time) bool { return a.Format(time.DateOnly) == b.Format(time.DateOnly) }
@@ -122,18 +122,18 @@ func (v Vote) attendanceBlocks() []decree30.Block {
 	if v.Voting.Plan.InAdvance {
 		return []decree30.Block{decree30.Paragraph(fmt.Sprintf(v.terms("Tổng số thành viên: %d. Số người được lấy ý kiến: %d."), r.Members, r.Voters))}
 	}
-	out := []decree30.Block{decree30.Paragraph(fmt.Sprintf(v.terms("Tổng số thành viên: %d. %s: %d."), r.Members, capitalize(cmp.Or(v.presentLabel, "có mặt khi biểu quyết")), r.Present))}
+	out := fmt.Sprintf(v.terms("Tổng số thành viên: %d. %s: %d."), r.Members, capitalize(cmp.Or(v.presentLabel, "có mặt khi biểu quyết")), r.Present)
 	if r.Quorum > 0 {
-		out = append(out, decree30.Paragraph(fmt.Sprintf(v.terms("Số thành viên tối thiểu phải có mặt: %d."), r.Quorum)))
+		out += fmt.Sprintf(v.terms(" Số thành viên tối thiểu phải có mặt: %d."), r.Quorum)
 	}
-	out = append(out, decree30.Paragraph(fmt.Sprintf("%s: %d.", capitalize(v.votersLabel()), r.Voters)))
+	out += fmt.Sprintf(" %s: %d.", capitalize(v.votersLabel()), r.Voters)
 	if list := v.joinNames(v.Voting.Roll.Absent); list != "" {
-		out = append(out, decree30.Paragraph("Không có mặt khi biểu quyết: "+list+"."))
+		out += " Không có mặt khi biểu quyết: " + list + "."
 	}
 	if list := v.joinNames(v.Voting.LateVoters()); list != "" {
-		out = append(out, decree30.Paragraph("Được biểu quyết sau khi bắt đầu: "+list+"."))
+		out += " Được biểu quyết sau khi bắt đầu: " + list + "."
 	}
-	return out
+	return []decree30.Block{decree30.Paragraph(out)}
 }
 
 func (v Vote) joinNames(who []meeting.PersonID) string {
@@ -162,14 +162,14 @@ func optionColumnTitle(plan meeting.VotePlan, fallback string) string {
 // resultBlocks returns the result table.
 func (v Vote) resultBlocks() []decree30.Block {
 	grades := v.Voting.Plan.Poll.Grades
-	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 13, Center: true}, {Title: optionColumnTitle(v.Voting.Plan, "Nội dung"), Width: 70}}}
+	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 13, Center: true}, {Title: optionColumnTitle(v.Voting.Plan, "Nội dung"), Width: 62}}}
 	if len(grades) == 0 {
 		count := "Số phiếu"
 		if v.isShowOfHands() {
 			count = "Số người"
 		}
-		table.Columns = append(table.Columns, decree30.Column{Title: count, Width: 20, Center: true},
-			decree30.Column{Title: fmt.Sprint("Tỷ lệ trên ", cmp.Or(v.Result.Base, v.Result.Cast)), Width: 18, Center: true})
+		table.Columns = append(table.Columns, decree30.Column{Title: count, Width: 22, Center: true},
+			decree30.Column{Title: fmt.Sprint("Tỷ lệ trên ", cmp.Or(v.Result.Base, v.Result.Cast)), Width: 30, Center: true})
 	}
 	for _, g := range grades {
 		table.Columns = append(table.Columns, decree30.Column{Title: v.translatePhrase(g.LabelPhrase()), Width: 24, Center: true})
@@ -222,7 +222,7 @@ func (v Vote) ballotCountBlocks() []decree30.Block {
 			lines = append(lines, fmt.Sprintf("%s: %d.", l.label, l.count))
 		}
 	}
-	return decree30.Paragraphs(strings.Join(lines, "\n"))
+	return decree30.Paragraphs(strings.Join(lines, " "))
 }
 
 // percent formats n as a percentage with one decimal. The percentage is relative to the total on which the vote's

@@ -111,3 +111,15 @@ func TestMinutesSayThatAQuestionArrivedAfterItsItem(t *testing.T) {
 		wantInDocument(t, s.documentTextsByKind()["minutes"], isLate, "ghi nhận sau phần thảo luận")
 	}
 }
+
+func TestMinutesExplainAnItemWithoutARecord(t *testing.T) {
+	const sentence = "Không có ý kiến hay kết luận nào được ghi lại."
+	s := newCommune(t)
+	s.mustExecute(secretary, meeting.AddItem{ID: "other", Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: "Chợ Tết"}})
+	s.open(sevenMembers...).mustExecute(chairman, setItem("other", meeting.Running))
+	wantInDocument(t, s.documentTextsByKind()["minutes"], false, sentence)
+	s.at(24, 9, 0).mustExecute(chairman, setItem("other", meeting.Done))
+	wantInDocument(t, s.documentTextsByKind()["minutes"], true, sentence)
+	s.mustExecute(chairman, meeting.RecordConclusion{Item: "other", Text: "Thống nhất."})
+	wantInDocument(t, s.documentTextsByKind()["minutes"], false, sentence)
+}
