@@ -71,11 +71,13 @@ type ExportRequest struct {
 
 // DossierDocument describes an incoming document of an archive package. Fields that are not known are empty.
 type DossierDocument struct {
-	Hash   string `json:"hash"`
-	Title  string `json:"title,omitempty"`  // ignored in a request
-	Number string `json:"number,omitempty"` // with its symbol, such as "12/TTr-STC"
-	Date   string `json:"date,omitempty"`   // as 2006-01-02
-	Issuer string `json:"issuer,omitempty"`
+	Hash  string `json:"hash"`
+	Title string `json:"title,omitempty"` // ignored in a request
+	// Version is the 1-based number of a version that was voted on, if the document has several. It is ignored in a request.
+	Version int    `json:"version,omitempty"`
+	Number  string `json:"number,omitempty"` // with its symbol, such as "12/TTr-STC"
+	Date    string `json:"date,omitempty"`   // as 2006-01-02
+	Issuer  string `json:"issuer,omitempty"`
 	// Subject is the document's kind and subject in the package, if that is not Title.
 	Subject string `json:"subject,omitempty"`
 	// Confirmed is true if the fields are those of an earlier package, and false if they were read from the letterhead.

@@ -45,7 +45,7 @@ func (j *Job) fileCode(s meeting.State) string {
 
 // dossierEntry is a document of an archive package: a stored file, or else a generated document.
 type dossierEntry struct {
-	versionLabel string // distinguishes the versions of a document in the secretary's form
+	version int // see protocol.DossierDocument.Version
 	sip.Document
 	at         time.Time // when it came into the meeting
 	item       meeting.ItemID
@@ -184,7 +184,7 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data report.Meet
 			e := dossierEntry{at: v.At, item: id, hash: v.Hash, hasRules: d.Handling.IsConfidential(), isIncoming: true,
 				Document: sip.Document{Kind: cmp.Or(d.Kind, d.Title), Subject: d.Title, Remark: remark + detail, Pages: v.Pages, Restricted: restricted}}
 			if detail != "" && len(d.Versions) > 1 {
-				e.versionLabel = fmt.Sprintf(" (bản %d)", v.Number)
+				e.version = v.Number
 			}
 			j.addConfirmedFacts(&e)
 			out = append(out, e)

@@ -74,7 +74,7 @@ func (j *Job) propose(ctx context.Context, e dossierEntry, out *protocol.Archive
 	if !d.IsValid() {
 		d = protocol.DossierDocument{Hash: e.hash, Title: e.Subject}
 	}
-	d.Title += e.versionLabel
+	d.Version = e.version
 	out.Documents = append(out.Documents, d)
 	return err
 }
@@ -113,7 +113,7 @@ func (j *Job) addConfirmedFacts(e *dossierEntry) {
 		if d.Hash == e.hash {
 			number, _ := text.CleanLine(d.Number, 0, protocol.MaxDossierNumber) // checkDossier has checked all
 			e.Issuer, _ = text.CleanLine(d.Issuer, 0, protocol.MaxDossierIssuer)
-			if subject, _ := text.CleanLine(strings.TrimSuffix(d.Subject, e.versionLabel), 0, protocol.MaxDossierSubject); subject != "" {
+			if subject, _ := text.CleanLine(d.Subject, 0, protocol.MaxDossierSubject); subject != "" {
 				if e.Kind == e.Subject { // the title stood in for an unknown kind
 					e.Kind = subject
 				}

@@ -88,6 +88,9 @@ func addDocumentFields(f *form.Form, documents []protocol.DossierDocument) (obje
 			}
 			return i18n.T("desk.date_bad")
 		}
+		if d.Version > 0 {
+			d.Title = i18n.T("export.document_version", d.Title, d.Version)
+		}
 		objects = append(objects, widget.NewText(d.Title, widget.StyleStrong), form.NewFieldPair(in.number.Field, in.date.Field), in.issuer.Field, in.subject.Field)
 	}
 	return objects, func() (out []protocol.DossierDocument) {

@@ -57,7 +57,7 @@ func (d FileDialogs) SaveStream(name string, write func(w io.WriteCloser, writte
 			_ = os.Remove(partial.Name()) // it is gone after a successful rename
 			mainthread.Do(func() {
 				if err == nil {
-					d.offerToOpen(i18n.T("files.saved_in", filepath.Base(path), folderName(filepath.Dir(path))), i18n.T("files.open"), path)
+					d.offerToOpen(i18n.T("files.saved_in", folderName(filepath.Dir(path))), i18n.T("files.open"), path)
 				}
 				done(err)
 			})

@@ -95,7 +95,7 @@ func TestSaveAndPickWithBuiltinDialog(t *testing.T) {
 		d.Save(longName, []byte("first"), done)
 		d.tap(i18n.T("common.save"))
 		d.wantOnlyFile(longName, "first")
-		if d.message != i18n.T("files.saved_in", longName, "Tải xuống") || d.action != i18n.T("files.open") {
+		if d.message != i18n.T("files.saved_in", "Tải xuống") || d.action != i18n.T("files.open") {
 			t.Errorf("message %q with action %q", d.message, d.action)
 		}
 		d.Save(longName, []byte("cancelled"), done)
