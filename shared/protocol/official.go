@@ -47,6 +47,9 @@ type ConfigureOfficial struct {
 	Settings official.Settings `json:"settings"`
 }
 
+// MaxChangedFigures limits OfficialStatus.ChangedFigures.
+const MaxChangedFigures = 10
+
 // OfficialStatus is the state of an official document as one person sees it.
 type OfficialStatus struct {
 	Document official.Document `json:"document"`
@@ -54,6 +57,9 @@ type OfficialStatus struct {
 	// Outdated is true if the text or the facts have changed since the newest version was submitted. Such a version
 	// cannot be approved, and is issued only with AcceptOutdated. It is reported only to secretaries and chairs.
 	Outdated bool `json:"outdated,omitempty"`
+	// ChangedFigures has the first MaxChangedFigures of the text's Passage.ChangedFigures. It is reported like Outdated,
+	// while a generated text awaits approval.
+	ChangedFigures []string `json:"changed_figures,omitempty"`
 	// Remarks has the comments and reasons that the person may read, oldest first.
 	Remarks []official.Remark `json:"remarks,omitempty"`
 	// NextSerial is the number that the register would give now. Mail is true if the server can mail the document.

@@ -2,6 +2,7 @@ package protocol
 
 import (
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -63,6 +64,51 @@ type Passage struct {
 	// has changed since the edit.
 	GeneratedText string `json:"generated_text,omitempty"`
 	SourceChanged bool   `json:"source_changed,omitempty"`
+}
+
+// ChangedFigures returns the numbers and dates, such as "1.500" or "15/01/2027", that an edit has replaced or reordered. It
+// ignores leading zeros and the form of a date. It is empty if the edit only adds or only removes figures, or if SourceChanged.
+func (p Passage) ChangedFigures() (out []string) {
+	if p.GeneratedText == "" || p.SourceChanged {
+		return nil
+	}
+	before, after := figuresIn(p.GeneratedText), figuresIn(p.Text)
+	if len(unmatchedFigures(after, before)) == 0 {
+		return nil
+	}
+	if len(before) != len(after) {
+		return unmatchedFigures(before, after)
+	}
+	for i, figure := range before {
+		if !isSameFigure(figure, after[i]) {
+			out = append(out, figure)
+		}
+	}
+	return out
+}
+
+func figuresIn(text string) (out []string) {
+	for word := range strings.FieldsSeq(strings.NewReplacer(" tháng ", "/", " năm ", "/").Replace(text)) {
+		if figure := strings.TrimFunc(word, func(r rune) bool { return r < '0' || r > '9' }); figure != "" {
+			out = append(out, figure)
+		}
+	}
+	return out
+}
+
+func isSameFigure(a, b string) bool {
+	return strings.ReplaceAll("/"+a, "/0", "/") == strings.ReplaceAll("/"+b, "/0", "/")
+}
+
+// unmatchedFigures returns the figures of a that b does not have in the same order.
+func unmatchedFigures(a, b []string) (out []string) {
+	for _, figure := range a {
+		at := slices.IndexFunc(b, func(other string) bool { return isSameFigure(figure, other) })
+		if b = b[at+1:]; at < 0 {
+			out = append(out, figure)
+		}
+	}
+	return out
 }
 
 // PassageChange replaces the text of a passage or, with Undo, restores the generated text.

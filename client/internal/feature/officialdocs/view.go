@@ -130,8 +130,8 @@ type View struct {
 	Marks      []ink.Stroke
 	MarkedHash string
 
-	absentSpeakers, tiedQuestions []string // names and numbers, for Warnings
-	usesPaper                     bool     // tellers sign it, or another document of the meeting was signed on paper
+	absentSpeakers, tiedQuestions, changedFigures []string // names and numbers, for Warnings
+	usesPaper                                     bool     // tellers sign it, or another document of the meeting was signed on paper
 }
 
 // BuildRows returns the documents that the user prepares, approves, is asked to comment on, or may read, in the order
@@ -238,6 +238,9 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 		out.OpenConclusions, out.LacksQuorumAtOpening = openConclusions(c, ref), reachedQuorumLate(c.State, ref)
 	}
 	out.fillWarnings(c, v)
+	if v.State == official.Submitted && status.Document.Latest().File == v.File {
+		out.changedFigures = status.ChangedFigures
+	}
 	out.SignerRole, out.usesPaper = out.signerRole(v), usesPaper(c.State, ref)
 	out.MainActions, out.OtherActions = out.actions(c.State.AcceptsOfficialSubmission(ref))
 	return out

@@ -62,6 +62,7 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 	}
 	add("issuing.unsaved_help", withUnsavedText)
 	add("issuing.absent_speakers", v.absentSpeakers)
+	add("issuing.changed_figures", v.changedFigures)
 	add("issuing.passed_by_tie", v.tiedQuestions)
 	return out
 }

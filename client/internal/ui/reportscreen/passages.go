@@ -181,6 +181,9 @@ func (v *editor) buildPassage(p minutes.Passage) fyne.CanvasObject {
 	case p.Edited:
 		note = i18n.T("reports.changed", cmp.Or(p.By, "?"), datefmt.Time(p.At.Local()), datefmt.Date(p.At.Local()))
 	}
+	if figures := p.ChangedFigures(); p.Edited && len(figures) > 0 {
+		note += ". " + i18n.T("reports.changed_figures", strings.Join(figures, ", "))
+	}
 	if p.Style == "table" {
 		text = tableText(text)
 	}

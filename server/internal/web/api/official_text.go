@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"slices"
 	"strings"
 
 	"phonghop/server/internal/admission"
@@ -33,6 +34,7 @@ type officialText struct {
 	// hasUnreviewedEdits is true if a fact under an edited passage has changed or no longer exists, and no secretary has
 	// reviewed the passage since.
 	hasUnreviewedEdits bool
+	changedFigures     []string // see protocol.Passage.ChangedFigures
 }
 
 // buildOfficialText generates the text for a secretary or chair. It is the same for each of them.
@@ -45,13 +47,22 @@ func (h *ReportHandler) buildOfficialText(r httpx.Request, o officialRequest) (o
 	if err != nil {
 		return out, err
 	}
-	out.hasUnreviewedEdits = h.buildReportText(draft, edits, r.Caller).CountToReview() > 0
 	out.data, out.history = draft.data, draft.meetingState.OfficialDocument(o.ref)
 	out.Document = draft.data.ForApproval(draft.WithEdits(edits.textByPassageID()), out.history)
 	_, adopted, _ := draft.meetingState.AdoptedText(o.ref)
 	out.adopted = official.File{Hash: adopted.Hash, Pages: adopted.Pages, Bytes: adopted.Bytes}
 	out.source = cmp.Or(out.history.Settings.Source, out.adopted)
-	out.hasUnreviewedEdits = out.hasUnreviewedEdits && out.source.Hash == ""
+	if out.source.Hash == "" {
+		edited := h.buildReportText(draft, edits, r.Caller)
+		out.hasUnreviewedEdits = edited.CountToReview() > 0
+		for _, p := range edited.Passages {
+			for _, figure := range p.ChangedFigures() {
+				if len(out.changedFigures) < protocol.MaxChangedFigures && !slices.Contains(out.changedFigures, figure) {
+					out.changedFigures = append(out.changedFigures, figure)
+				}
+			}
+		}
+	}
 	encoded, err := json.Marshal([]any{draft.Passages(), out.Passages(), out.signers(), out.data.Issuing, out.history.Settings})
 	sum := sha256.Sum256(encoded)
 	out.digest = hex.EncodeToString(sum[:])
