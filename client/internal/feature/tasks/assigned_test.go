@@ -59,6 +59,14 @@ func TestUnreadTasks(t *testing.T) {
 	if got := news(New(d, nil)); got != "" {
 		t.Errorf("after a restart %q is new", got)
 	}
+	v.Tasks = task.Apply(v.Tasks, task.Event{By: "tuong", At: later, Body: task.Hidden{Ref: task.Ref{Task: "soon"}}})
+	d.SetView(v)
+	for _, want := range []int{1, 0} { // it was reassigned while the app was closed
+		if w := New(d, nil).TakeTaskAlerts(); len(w.RemovedTasks) != want {
+			t.Errorf("removed tasks: %+v, want %d", w.RemovedTasks, want)
+		}
+		d.Wait()
+	}
 }
 
 func TestAssignedTasksByUnit(t *testing.T) {

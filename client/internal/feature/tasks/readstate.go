@@ -2,6 +2,7 @@ package tasks
 
 import (
 	"encoding/json"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -36,6 +37,8 @@ type savedReadState struct {
 	Since               time.Time             `json:"since"`
 	LastAlertedChangeAt time.Time             `json:"last_alerted_change_at,omitzero"` // time of the last change that triggered an alert
 	Tasks               map[task.ID]time.Time `json:"tasks,omitempty"`
+	// Unfinished has the descriptions of the unfinished tasks that the user led or helped with at the last check for alerts.
+	Unfinished map[task.ID]string `json:"unfinished,omitempty"`
 }
 
 // newSeenPredicate returns a function that reports whether the user has seen a task's current state. On a new device,
@@ -103,6 +106,9 @@ func (svc *Service) MarkTaskSeen(id task.ID) {
 type Alerts struct {
 	// ChangedTasks lists the tasks changed since the last alert, newest first.
 	ChangedTasks []TaskRow
+	// RemovedTasks lists the unfinished tasks that have left the user's list, usually by reassignment. Each has only its
+	// ID and description.
+	RemovedTasks []task.Task
 	// Reminders lists this morning's reminders.
 	Reminders []Reminder
 }
@@ -127,6 +133,7 @@ func (svc *Service) TakeTaskAlerts() (alerts Alerts) {
 	for _, x := range svc.seenTasks.takeTasksNeedingAlert(s) {
 		alerts.ChangedTasks = append(alerts.ChangedTasks, s.buildRow(x))
 	}
+	alerts.RemovedTasks = svc.seenTasks.takeRemovedTasks(s.view)
 	if alerts.Reminders = svc.Reminders(); len(alerts.Reminders) > 0 {
 		svc.MarkRemindersShown()
 	}
@@ -152,5 +159,30 @@ func (m *seenTaskTracker) takeTasksNeedingAlert(s taskRowContext) (out []task.Ta
 		m.runAsync(m.save)
 	}
 	slices.SortFunc(out, func(a, b task.Task) int { return b.UpdatedAt.Compare(a.UpdatedAt) })
+	return out
+}
+
+// takeRemovedTasks returns Alerts.RemovedTasks, and forgets them.
+func (m *seenTaskTracker) takeRemovedTasks(v session.View) (out []task.Task) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if !v.TasksLoaded {
+		return nil
+	}
+	for _, id := range slices.Sorted(maps.Keys(m.saved.Unfinished)) {
+		if _, exists := v.Tasks.Task(id); !exists {
+			out = append(out, task.Task{ID: id, Description: m.saved.Unfinished[id]})
+		}
+	}
+	unfinished := map[task.ID]string{}
+	for _, x := range v.Tasks.All() {
+		if !x.IsFinished() && (x.Assignee.Person == v.Me.ID || x.IsHelper(v.Me.ID)) {
+			unfinished[x.ID] = x.Description
+		}
+	}
+	if !maps.Equal(unfinished, m.saved.Unfinished) {
+		m.saved.Unfinished = unfinished
+		m.runAsync(m.save)
+	}
 	return out
 }

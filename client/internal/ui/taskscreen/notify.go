@@ -24,7 +24,13 @@ func (a *Area) NotifyUpdates() {
 		caption = i18n.T("task.arrived", taskTitle(w.ChangedTasks[0].Task))
 	case len(w.ChangedTasks) == 1:
 		caption = i18n.Join(": ", lastStepText(w.ChangedTasks[0].Task), taskTitle(w.ChangedTasks[0].Task))
-	default:
+	}
+	if n := len(w.RemovedTasks); n > 1 {
+		caption = i18n.Join("\n", i18n.T("task.removed_many", n), caption)
+	} else if n == 1 {
+		caption = i18n.Join("\n", i18n.T("task.removed", taskTitle(w.RemovedTasks[0])), caption)
+	}
+	if caption == "" {
 		return
 	}
 	a.Shell.ShowToast(caption)
