@@ -19,6 +19,8 @@ type WaitingForChair struct {
 	Questions, PresenterRequests int
 	// EarlierQuestions counts the questions that wait in other items. Questions includes them while an item is running.
 	EarlierQuestions int
+	// QuestionItem is the item of the oldest such question while no item is running, or "".
+	QuestionItem meeting.ItemID
 	// DraftConclusions counts the unapproved conclusions of all items. Guests counts the running item's guests who have
 	// not been called in.
 	DraftConclusions, Guests int
@@ -41,7 +43,9 @@ func (c MeetingContext) WaitingForChair() WaitingForChair {
 	out := WaitingForChair{Meeting: c.ID}
 	out.DraftConclusions = len(c.ItemsWithDraftConclusion())
 	if s.Current == "" {
-		out.EarlierQuestions = len(s.OpenQuestions(c.Me))
+		if open := s.OpenQuestions(c.Me); len(open) > 0 {
+			out.EarlierQuestions, out.QuestionItem = len(open), open[0].Item
+		}
 		return out
 	}
 	content := s.Contents[s.Current]

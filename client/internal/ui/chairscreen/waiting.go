@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen"
 	"phonghop/client/internal/ui/waitingbar"
+	"phonghop/shared/domain/meeting"
 )
 
 // rows returns the panel's rows below the queue, and what each opens: one amber row for each kind of thing that waits,
@@ -29,6 +30,10 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	if _, text := s.floor.QuestionBeingAnswered(); text != "" && w.Questions > 0 && v.Presenting.DocumentTitle != "" {
 		const maxRunes = 80 // about three lines; without a document, the page area shows all of it
 		rows[len(rows)-1].Subtitle = display.Truncate(strings.Join(strings.Fields(text), " "), maxRunes)
+	}
+	if item, ok := s.findItem(w.QuestionItem); ok && v.Phase == meeting.Open && item.State == meeting.Done {
+		add(true, true, icons.MessageSquareText, i18n.T("question.waiting", w.EarlierQuestions), func() { s.openItem(item.ID) })
+		rows[len(rows)-1].Subtitle = i18n.T("chair.reopen_for_questions", item.Number)
 	}
 	add(len(v.PresenterRequests) > 0, true, icons.Presentation, i18n.T("chair.wishes", len(v.PresenterRequests)), s.openPresenterRequests)
 	add(w.Guests > 0, true, icons.LogIn, i18n.T("waiting.guests", w.Guests), s.openGuests)
