@@ -279,6 +279,8 @@ func recipientName(room roster.State, r org.Recipient) string {
 	switch {
 	case r.Participants:
 		return i18n.T("issuer.participants")
+	case room.Org.Bodies[r.Body].IsCouncil:
+		return i18n.T("issuer.deputies_of", room.Org.Bodies[r.Body].Name)
 	case r.Body != "":
 		return i18n.T("issuer.members_of", room.Org.Bodies[r.Body].Name)
 	case r.Unit != "":

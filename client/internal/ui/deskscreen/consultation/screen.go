@@ -6,6 +6,8 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
+	"unicode"
 
 	"fyne.io/fyne/v2"
 
@@ -187,10 +189,14 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 				s.OpenDocument(s.id, d.Item, d.ID)
 			}
 		})
-		rename := widget.NewIconButton(icons.Pencil, i18n.T("desk.rename"), func() { s.openRenameForm(d.ID, d.Title, d.Kind) })
+		openRename := func() { s.openRenameForm(d.ID, d.Title, d.Kind) }
+		rename := widget.NewIconButton(icons.Pencil, i18n.T("desk.rename"), openRename)
 		out = append(out, widget.Row(theme.Gap, 0, card, rename, widget.NewIconButton(icons.Trash2, i18n.T("common.remove"), func() {
 			s.showResult(s.Commands.Submit(s.id, meeting.RemoveDocument{Item: meeting.ConsultationItem, Document: d.ID}))
 		})))
+		if !strings.ContainsFunc(d.Title, func(r rune) bool { return r > unicode.MaxASCII }) { // probably a file's name
+			out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.title_is_printed"), i18n.T("desk.rename"), openRename))
+		}
 	}
 	for _, u := range uploads {
 		out = append(out, s.buildUpload(u))
