@@ -222,7 +222,7 @@ func (reg *Registry) visibleTaskSourceFilter(ctx context.Context, person roster.
 	}
 }
 
-// LatestReports returns the latest progress or completion report with a text, for each of the tasks that has one. It
+// LatestReports returns the latest progress or completion report with a text or a file, for each of the tasks that has one. It
 // checks no permissions.
 func (t *Tasks) LatestReports(ctx context.Context, tasks []task.Task) (map[task.ID]task.HistoryStep, error) {
 	out := map[task.ID]task.HistoryStep{}
@@ -233,7 +233,7 @@ func (t *Tasks) LatestReports(ctx context.Context, tasks []task.Task) (map[task.
 		}
 		for _, step := range append([]task.HistoryStep{full.Result}, full.Steps...) {
 			isReport := step.Kind == (task.Reported{}).Kind() || step.Kind == (task.TaskSubmitted{}).Kind() && step.ID == full.Result.ID
-			if isReport && step.Text != "" && !step.At.Before(out[row.ID].At) {
+			if isReport && (step.Text != "" || len(step.Files) > 0) && !step.At.Before(out[row.ID].At) {
 				out[row.ID] = step
 			}
 		}

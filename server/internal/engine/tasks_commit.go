@@ -71,7 +71,7 @@ func (t *Tasks) planChanges(ctx context.Context, family *taskStream, command str
 
 // taskRowOf returns the row that represents a task in the task index. The row omits the task's progress history.
 func taskRowOf(t task.Task) (TaskRow, error) {
-	t.Steps, t.Result = nil, task.HistoryStep{ID: t.Result.ID, Kind: t.Result.Kind, By: t.Result.By, At: t.Result.At}
+	t.Steps, t.Result = nil, task.HistoryStep{ID: t.Result.ID, Kind: t.Result.Kind, By: t.Result.By, At: t.ReportedDoneAt()}
 	row := TaskRow{
 		TaskID: string(t.ID), RootTaskID: string(t.Root), AssignerID: string(t.Assigner.Person), MeetingID: t.Source.Meeting, DueDate: t.Due, Finished: t.IsFinished(), ChangedAt: t.UpdatedAt,
 	}

@@ -27,7 +27,8 @@ type Proposal struct {
 func ProposeFromConclusion(conclusion string, people []roster.Person, today string) []Proposal {
 	names := indexNamesByFirstWord(people)
 	var out []Proposal
-	for _, s := range splitSentences(conclusion) {
+	sentences := splitSentences(conclusion)
+	for i, s := range sentences {
 		words := tokenize(withFullOfficeName(withFullNames(s, people), people))
 		lead, after := names.findAssignee(words)
 		if lead == "" && !assignmentToAName.MatchString(s) {
@@ -37,6 +38,11 @@ func ProposeFromConclusion(conclusion string, people []roster.Person, today stri
 			s = string(long[:MaxText])
 		}
 		p := Proposal{Description: listNumber.ReplaceAllString(s, ""), Assignee: lead, Due: parseDueDate(s, today)}
+		if p.Due == "" && i+1 < len(sentences) && deadlineClause.MatchString(sentences[i+1]) {
+			if other, _ := names.findAssignee(tokenize(sentences[i+1])); other == "" {
+				p.Due = parseDueDate(sentences[i+1], today)
+			}
+		}
 		for _, who := range append(names.peopleNamedFrom(words, after), names.findHelpers(words)...) {
 			if who != lead && !slices.Contains(p.Helpers, who) && len(p.Helpers) < MaxHelpers {
 				p.Helpers = append(p.Helpers, who)
@@ -46,6 +52,9 @@ func ProposeFromConclusion(conclusion string, people []roster.Person, today stri
 	}
 	return out
 }
+
+// deadlineClause matches a clause that may give the deadline of the task before it.
+var deadlineClause = regexp.MustCompile(`(?i)^(hoàn thành|thời hạn|thời gian|hạn|báo cáo|trình)[ :]`)
 
 // listNumber matches the "3." or "b)" before an entry of a list.
 var listNumber = regexp.MustCompile(`^(\d{1,2}(\.\d{1,2})*|[a-zđ])[.)] +`)
@@ -167,7 +176,7 @@ func (index namesByFirstWord) matchNameAt(words []string, i int) (who PersonID, 
 var (
 	assignmentVerbs = tokenize("giao yêu cầu đề nghị phân công")
 	titleWords      = tokenize("cho các đồng chí đ/c đc ông bà giám đốc chánh trưởng phó thủ trưởng lãnh đạo chủ tịch ban")
-	fillerWords     = tokenize("phối hợp chặt chẽ với cùng và các")
+	fillerWords     = tokenize("phối hợp chặt chẽ với cùng và các đồng chí đ/c đc ông bà")
 )
 
 // findAssignee returns the person whose name starts the sentence or follows a verb such as "giao" (assign). It skips
@@ -254,7 +263,9 @@ func endsSentence(runes []rune, i int) bool {
 		from--
 	}
 	word := string(runes[from:i])
-	return len([]rune(word)) > 1 && strings.ToUpper(word) != word || strings.ContainsRune(word, '/')
+	length := len([]rune(word))
+	isYearOrAcronym := length > 3 && !strings.Contains(word, ".")
+	return length > 1 && strings.ToUpper(word) != word || isYearOrAcronym || strings.ContainsRune(word, '/')
 }
 
 // DescriptionNamesParties reports whether the description gives the work to exactly the task's assignee and helpers, by their

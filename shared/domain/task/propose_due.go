@@ -18,9 +18,16 @@ var (
 	thisWeekPhrase = text.LowerWithAccents("trong tuần này")
 )
 
+// subjectDate matches a date that is directly followed by the deadline, as in "báo cáo quý III trong tuần này".
+var subjectDate = regexp.MustCompile(`(?:\d{1,2}/\d{1,2}|tháng \d{1,2}|quý [iv1-4]{1,3})(?:(?:/| năm )\d{4})? ` +
+	`(trước (?:ngày \d|\d+/)|trong (?:tuần này|tháng \d|quý ))`)
+
+// quantityUnit matches what follows a range or a decimal that looks like a date, as in "5-7 ngày" or "2.5 km".
+var quantityUnit = regexp.MustCompile(`^ ?(ngày|tuần|tháng|km|%|triệu|tỷ|ha( |$))`)
+
 // deadlineWords are the words, such as "trước" (before), that mark the following date as a due date and not as a
 // document's issue date.
-var deadlineWords = []string{text.LowerWithAccents("trước"), text.LowerWithAccents("chậm nhất"), text.LowerWithAccents("muộn nhất"), text.LowerWithAccents("hạn"), text.LowerWithAccents("hoàn thành"), text.LowerWithAccents("xong"), text.LowerWithAccents("trong"), text.LowerWithAccents("đến hết")}
+var deadlineWords = []string{text.LowerWithAccents("trước"), text.LowerWithAccents("chậm nhất"), text.LowerWithAccents("muộn nhất"), "hạn ", "hạn:", text.LowerWithAccents("hoàn thành"), text.LowerWithAccents("xong"), text.LowerWithAccents("trong"), text.LowerWithAccents("đến hết")}
 
 // deadlineWordSearchBytes is how many bytes before a date are searched for a word such as "trước" (before). It leaves
 // room for a time of day and a weekday, as in "trước 14 giờ 00, thứ Sáu, ngày".
@@ -32,9 +39,9 @@ func parseDueDate(sentence, today string) string {
 	if err != nil {
 		return ""
 	}
-	s := text.LowerWithAccents(sentence)
+	s := subjectDate.ReplaceAllString(text.LowerWithAccents(sentence), "$1")
 	for _, m := range datePattern.FindAllStringSubmatchIndex(s, -1) {
-		if !introducesDeadline(s[:m[0]]) {
+		if !introducesDeadline(s[:m[0]]) || m[6] < 0 && quantityUnit.MatchString(s[m[1]:]) {
 			continue
 		}
 		day, month, year := regexpGroupAsInt(s, m, 1), regexpGroupAsInt(s, m, 2), regexpGroupAsInt(s, m, 3)
@@ -81,10 +88,15 @@ func regexpGroupAsInt(s string, m []int, group int) int {
 }
 
 // nextOccurrence returns the date that dateInYear computes for the given year. If year is 0, it returns the first such
-// date that is not in the past. It returns false if the date is in the past.
+// date that is not in the past. It returns false if the date is in the past. A date without a year that passed within the
+// last month does not mean next year's: the result is "" and true.
 func nextOccurrence(now time.Time, year int, dateInYear func(year int) time.Time) (string, bool) {
 	years := []int{year}
 	if year == 0 {
+		isJustMissed := func(day time.Time) bool { return day.Before(now) && day.After(now.AddDate(0, -1, 0)) }
+		if isJustMissed(dateInYear(now.Year())) || isJustMissed(dateInYear(now.Year()-1)) {
+			return "", true
+		}
 		years = []int{now.Year(), now.Year() + 1}
 	}
 	for _, y := range years {

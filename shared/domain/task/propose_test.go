@@ -33,16 +33,27 @@ func TestPropose(t *testing.T) {
 		"Thống nhất chủ trương theo Tờ trình số 112/TTr-STC ngày 20/12/2026; giao Sở Nội vụ tham mưu văn bản trong tháng 01":                               "nv [] 2027-01-31",
 		"Đề nghị đồng chí Phạm Thị Chi và Sở Nội vụ chuẩn bị, hoàn thành trong quý I/2027":                                                                 "xd [nv] 2027-03-31",
 		"UBND phường Tân Mai phối hợp chặt chẽ với Văn phòng UBND thành phố giải phóng mặt bằng trong tuần này":                                            "tm [vp] 2026-11-27",
-		"Giao bà Đỗ Thị Hoà theo dõi":                                               "tc2 []", // tone mark on the other vowel
-		"Giao Sở Tài chính thực hiện Quyết định số 12/QĐ-UBND ngày 30/12/2026":      "tc []",  // the document's date
-		"Giao Sở Tài chính báo cáo trước ngày 30/02":                                "tc []",
-		"Giao Sở Tài chính báo cáo trước ngày 01/11/2026":                           "tc []", // in the past
-		"Hội nghị đánh giá cao Sở Tài chính":                                        "",
-		"Ủy ban nhân dân thống nhất nội dung tờ trình":                              "",
-		"Giao Màn hình chung":                                                       "[]",
-		"b) Giao Phòng Kinh tế hoàn thiện trước ngày 10/01/2027":                    "[] 2027-01-10",
-		"Giao thông nông thôn còn khó khăn":                                         "",
-		"Giao Sở Tài chính lập dự toán. Sở Xây dựng thẩm định.\nGiao TP. Hải Phòng": "tc []; xd []; []",
+		"Giao bà Đỗ Thị Hoà theo dõi":                                                         "tc2 []", // tone mark on the other vowel
+		"Giao Sở Tài chính thực hiện Quyết định số 12/QĐ-UBND ngày 30/12/2026":                "tc []",  // the document's date
+		"Giao Sở Tài chính báo cáo trước ngày 30/02":                                          "tc []",
+		"Giao Sở Tài chính báo cáo trước ngày 01/11/2026":                                     "tc []", // in the past
+		"Hội nghị đánh giá cao Sở Tài chính":                                                  "",
+		"Ủy ban nhân dân thống nhất nội dung tờ trình":                                        "",
+		"Giao Màn hình chung":                                                                 "[]",
+		"b) Giao Phòng Kinh tế hoàn thiện trước ngày 10/01/2027":                              "[] 2027-01-10",
+		"Giao thông nông thôn còn khó khăn":                                                   "",
+		"Giao Sở Tài chính lập dự toán. Sở Xây dựng thẩm định.\nGiao TP. Hải Phòng":           "tc []; xd []; []",
+		"Giao Sở Tài chính lập dự toán năm 2027. Giao Sở Xây dựng báo cáo trước ngày 15/12.":  "tc []; xd [] 2026-12-15",
+		"Giao Sở Tài chính hoàn thành báo cáo quý III trong tuần này":                         "tc [] 2026-11-27",
+		"Giao Sở Tài chính hoàn thành kế hoạch kỷ niệm 22/12 trước ngày 10/12":                "tc [] 2026-12-10",
+		"Giao Sở Xây dựng rà soát hạng mục khởi công tháng 9":                                 "xd []",
+		"Giao ông Lê Văn Bình và bà Phạm Thị Chi lập dự toán":                                 "tc [xd]",
+		"Giao Sở Tài chính lập dự toán\nBáo cáo quy hoạch: giao Sở Xây dựng xong trước 15/12": "tc []; xd [] 2026-12-15",
+		"Giao Sở Tài chính trình UBND. Giao Sở Xây dựng thẩm định.":                           "tc []; xd []",
+		"Giao Sở Tài chính lập dự toán; hoàn thành trước ngày 15/12/2026.":                    "tc [] 2026-12-15",
+		"Giao Sở Tài chính báo cáo trước ngày 20 tháng 11":                                    "tc []",
+		"Giao Sở Xây dựng hoàn thành 2.5 km đường trước ngày 15/12":                           "xd [] 2026-12-15",
+		"Giao Sở Xây dựng hoàn thành trong 5-7 ngày":                                          "xd []",
 		"": "",
 	} {
 		if got := formatProposals(conclusion); got != want {

@@ -30,7 +30,7 @@ func (t Task) CompletedAt() time.Time {
 	switch {
 	case t.State != Submitted && t.State != Confirmed:
 		return time.Time{}
-	case !t.Result.At.IsZero():
+	case !t.ReportedDoneAt().IsZero():
 		return t.Result.At
 	}
 	return t.Since
@@ -96,4 +96,12 @@ func workdayIndexFor(tasks []Task, calendar workday.Calendar, now time.Time) wor
 		}
 	}
 	return calendar.Index(from.AddDate(0, 0, -1), now.Add(reminderScheduleSpan))
+}
+
+// ReportedDoneAt returns the time of the completion report, or zero if there is none or it was returned.
+func (t Task) ReportedDoneAt() time.Time {
+	if slices.ContainsFunc(t.Steps, func(s HistoryStep) bool { return s.Kind == (Returned{}).Kind() && s.At.After(t.Result.At) }) {
+		return time.Time{}
+	}
+	return t.Result.At
 }

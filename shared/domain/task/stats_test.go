@@ -35,3 +35,15 @@ func TestComputeStats(t *testing.T) {
 		t.Errorf("\n got %s\nwant %s", got, want)
 	}
 }
+
+func TestReturnedReportDoesNotDateTheCompletion(t *testing.T) {
+	w := newFixtureWithTask(t)
+	w.mustDo(t, leadAssignee, task.Submit{Ref: taskRef, Message: newMessage("h1", "Xong")})
+	w.now = parseTime("2026-11-25 09:00")
+	w.mustDo(t, chair, task.Return{Ref: taskRef, Result: "h1", Text: "Làm lại"})
+	w.now = parseTime("2026-12-28 09:00")
+	w.mustDo(t, chair, task.Confirm{Ref: taskRef})
+	if got := task.ComputeStats([]task.Task{w.task(t, "t1")}, nil, w.now); got[0].CompletedLateCount != 1 {
+		t.Errorf("%+v", got)
+	}
+}

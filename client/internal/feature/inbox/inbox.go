@@ -179,7 +179,7 @@ func (s Sources) submissionRows() (out []Row) {
 func (s Sources) taskRows() (out []Row) {
 	for _, list := range [][]tasks.TaskRow{s.Tasks.AssignedToUser, s.Tasks.AssignedByUser} {
 		for i := range list {
-			if t := &list[i]; t.NeedsAction || needsReport(t, s.Meetings.Today) {
+			if t := &list[i]; t.NeedsAction || wasJustReturned(t) || needsReport(t, s.Meetings.Today) {
 				out = append(out, taskRow(t))
 			}
 		}
@@ -233,4 +233,9 @@ func (s Sources) updateRows() (out []Row) {
 func endOfDay(day string) time.Time {
 	t, _ := time.ParseInLocation(time.DateTime, day+" 23:59:59", time.Local)
 	return t
+}
+
+// wasJustReturned reports whether the latest step sent the user's result back.
+func wasJustReturned(t *tasks.TaskRow) bool {
+	return t.IsAssignee && len(t.Steps) > 0 && t.Steps[len(t.Steps)-1].Kind == task.Returned{}.Kind()
 }

@@ -2,6 +2,7 @@ package tasks
 
 import (
 	"slices"
+	"strings"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/shared/domain/meeting"
@@ -46,7 +47,23 @@ func revisionOf(t task.Task, revisions []meeting.Conclusion, parse sentenceParse
 	}
 	d.Assignee, d.Helpers, d.DueDate = parse(d.Description, d.Source)
 	d.keepUnchangedFields(t, parse)
+	if today := string(org.DateOf(t.AssignedAt)); d.Source.Conclusion != t.Source.Conclusion {
+		before := proposedDue(revisions[t.Source.Conclusion-1].Text, t.Description, today)
+		if after := proposedDue(revisions[len(revisions)-1].Text, d.Description, today); after != "" && after != before {
+			d.DueDate = after
+		}
+	}
 	return d
+}
+
+// proposedDue returns the deadline that a conclusion states in the clause after one of its sentences, or "".
+func proposedDue(conclusion, sentence, today string) string {
+	for _, p := range task.ProposeFromConclusion(conclusion, nil, today) {
+		if strings.HasPrefix(p.Description, sentence) && task.ParseDueDate(p.Description, today) == "" {
+			return p.Due
+		}
+	}
+	return ""
 }
 
 // mostSimilar returns the sentence with the highest wordSimilarity to another, or "" if that is below the minimum.

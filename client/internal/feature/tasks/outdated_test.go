@@ -3,6 +3,7 @@ package tasks
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -28,5 +29,11 @@ func TestRevisedSentenceChangesOnlyWhatItsWordingChanged(t *testing.T) {
 		if got := fmt.Sprintf("%s %s %s", d.Revises, d.Assignee, d.DueDate); got != want {
 			t.Errorf("%q: got %q, want %q", sentence, got, want)
 		}
+	}
+	road := task.Task{Description: "Giao Lê Văn Nam sửa đường", Source: task.Source{Conclusion: 1}, Due: "2027-01-20",
+		AssignedAt: time.Date(2027, 1, 2, 3, 0, 0, 0, time.UTC)}
+	revisions := []meeting.Conclusion{{Text: road.Description + "; hoàn thành trước 20/1"}, {Text: road.Description + "; hoàn thành trước 25/1"}}
+	if d := revisionOf(road, revisions, parse); d.DueDate != "2027-01-25" {
+		t.Errorf("a deadline in its own clause became %q", d.DueDate)
 	}
 }

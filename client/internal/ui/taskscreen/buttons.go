@@ -1,6 +1,8 @@
 package taskscreen
 
 import (
+	"time"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -80,7 +82,11 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 			if w.Due != "" {
 				until = display.FormatDueDate(w.Due)
 			}
-			panel(i18n.T(w.messageTranslationKey, who, until), w.Text, taskAction{"task.grant", icons.Check, func() { v.showCommandResult(a.Steps.SetTaskDeadline(v.id, w.Due, "")) }}, v.declineAction(w))
+			grant := taskAction{"task.grant", icons.Check, func() { v.showCommandResult(a.Steps.SetTaskDeadline(v.id, w.Due, "")) }}
+			if w.Due != "" && w.Due < a.Tasks.TaskMonthCalendar(time.Time{}).TodayDate { // a day that has passed cannot be granted
+				grant = taskAction{"task.do.set_due", icons.Clock, v.newFormOpenHandler(changeDueDateAction)}
+			}
+			panel(i18n.T(w.messageTranslationKey, who, until), w.Text, grant, v.declineAction(w))
 		case task.ReassignRequested{}.Kind():
 			panel(i18n.T(w.messageTranslationKey, who, display.JoinWithDots(w.To.Name, w.To.Position)), w.Text, taskAction{"task.grant", icons.Check, func() {
 				v.showCommandResult(a.Commands.SubmitTask(task.Reassign{Ref: task.Ref{Task: v.id}, Step: tasks.NewStepID(), To: task.Party{Person: w.To.Person}}))

@@ -158,7 +158,7 @@ func (t TaskList) reportText(id task.ID) string {
 	case !reported:
 		return ". Chưa có nội dung báo cáo."
 	}
-	words := strings.Fields(step.Text)
+	words := strings.Fields(cmp.Or(step.Text, "gửi bằng tệp đính kèm."))
 	if len(words) > maxReportWords {
 		words = append(words[:maxReportWords], "… (xem tiếp trong ứng dụng)")
 	}

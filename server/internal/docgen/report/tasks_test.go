@@ -85,3 +85,11 @@ func TestTaskListPDF(t *testing.T) {
 		}
 	}
 }
+
+func TestReportThatIsOnlyAFile(t *testing.T) {
+	list := sampleTasks()
+	list.Reports = map[task.ID]task.HistoryStep{"t": {At: list.Now, Files: []task.File{{Name: "a.pdf"}}}}
+	if got := list.reportText("t"); got != ". Báo cáo ngày 10/03/2027: gửi bằng tệp đính kèm." {
+		t.Error(got)
+	}
+}
