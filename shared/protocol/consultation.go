@@ -12,6 +12,8 @@ type ConsultationStatus struct {
 	Answered  int `json:"answered,omitempty"`
 	Questions int `json:"questions,omitempty"`
 	Passed    int `json:"passed,omitempty"`
+	// IsAdvisory is true at the end if the answers decide nothing, so that no question can pass.
+	IsAdvisory bool `json:"is_advisory,omitempty"`
 	// Answer is AnswerAwaited, AnswerGiven or AnswerLate if the caller was asked, and otherwise empty.
 	Answer string `json:"answer,omitempty"`
 	// Reminded is the time of the last reminder.

@@ -34,6 +34,7 @@ func (b *meetingSummaryBody) addConsultation(s meeting.State) {
 		}
 	}
 	for _, v := range questions {
+		status.IsAdvisory = v.Result.Verdict == poll.NonBinding
 		if v.Result.Verdict == poll.Passed {
 			status.Passed++
 		}

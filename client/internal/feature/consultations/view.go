@@ -18,6 +18,7 @@ import (
 
 // Row is a consultation in the register.
 type Row struct {
+	IsUnsent bool // the server has not acknowledged the user's answer
 	protocol.ConsultationStatus
 	ID, Title      string
 	Sent, Deadline time.Time // zero until it is sent
@@ -40,7 +41,9 @@ func BuildRegister(v session.View, now time.Time) Register {
 	out := Register{Status: agenda.SyncStatusOf(v), CanCreate: v.Me.IsSecretary()}
 	for _, m := range v.NonMeetings {
 		if m.Purpose == string(meeting.ForOpinions) && m.Discarded == "" {
-			out.Rows = append(out.Rows, buildRow(m, v.Meetings[m.ID].HasAnswered(v.Me.ID), now))
+			row := buildRow(m, v.Meetings[m.ID].HasAnswered(v.Me.ID), now)
+			row.IsUnsent = len(v.Outbox) > 0 && agenda.HasUnsent[meeting.AnswerConsultation](agenda.NewMeetingContext(v, m.ID, now), nil)
+			out.Rows = append(out.Rows, row)
 		}
 	}
 	rank := func(r Row) int { return slices.Index([]bool{r.NeedsAction, r.Sent.IsZero(), true}, true) }

@@ -1,6 +1,7 @@
 package consultationscreen
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -36,12 +37,14 @@ type answerForm struct {
 	// marks holds the index of the choice for each question, or -1. remarks holds the text fields.
 	marks      []int
 	remarks    []*input.TextField
+	draft      *pane.Draft
+	savedMarks *input.TextField // never shown; it puts marks into the draft
 	file       secretariat.AnswerFile
 	fileUpload admin.Upload // for its warnings
 	problem    string       // why the answer was not sent
 }
 
-// newAnswerForm starts from an earlier answer, which may be zero. The typed text is also saved as a draft. Sending does
+// newAnswerForm starts from an earlier answer, which may be zero. The text and choices are saved as a draft. Sending does
 // not delete that draft, so the text survives a refusal by the server.
 func newAnswerForm(v *page, earlier secretariat.Answer) *answerForm {
 	f := &answerForm{page: v, file: earlier.File}
@@ -53,8 +56,16 @@ func newAnswerForm(v *page, earlier secretariat.Answer) *answerForm {
 		}
 		f.marks, f.remarks = append(f.marks, mark), append(f.remarks, field)
 	}
-	pane.NewDraft(v.Shell.Drafts, "consultation/answer/"+v.id, f.remarks...)
+	f.savedMarks = input.NewTextField("", "")
+	f.saveMarks()
+	f.draft = pane.NewDraft(v.Shell.Drafts, "consultation/answer/"+v.id, append(slices.Clip(f.remarks), f.savedMarks)...)
+	_ = json.Unmarshal([]byte(f.savedMarks.Text()), &f.marks) // written by saveMarks
 	return f
+}
+
+func (f *answerForm) saveMarks() {
+	data, _ := json.Marshal(f.marks) // cannot fail for integers
+	f.savedMarks.SetText(string(data))
 }
 
 func (f *answerForm) model() any {
@@ -81,7 +92,7 @@ func (f *answerForm) build() []fyne.CanvasObject {
 		labels = append(labels, option.LabelPhrase().Render(i18n.T))
 	}
 	for n, q := range v.view.Questions {
-		out = append(out, questionText(n, q), input.NewChoice(labels, f.marks[n], func(i int) { f.change(func() { f.marks[n] = i }) }))
+		out = append(out, questionText(n, q), input.NewChoice(labels, f.marks[n], func(i int) { f.change(func() { f.marks[n] = i; f.saveMarks() }) }))
 		if f.marks[n] >= 0 {
 			f.remarks[n].SetLabel(i18n.T(remarkLabelKeys[choices[f.marks[n]].Side]))
 			out = append(out, f.remarks[n])
@@ -121,7 +132,7 @@ func (f *answerForm) buttons() []fyne.CanvasObject {
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.send_answer"), widget.ButtonFilled, f.send).WithIcon(icons.Send)}
 	if len(v.view.Answer.Ballots) > 0 || !v.view.AcceptsAnswers {
 		buttons = slices.Insert(buttons, 0, fyne.CanvasObject(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
-			f.change(func() { v.form = nil })
+			f.change(func() { f.draft.Discard(); v.form = nil })
 		})))
 	}
 	return buttons

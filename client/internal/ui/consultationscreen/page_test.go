@@ -100,6 +100,8 @@ func TestMemberAnswersOffline(t *testing.T) {
 	if got := screentest.FindAll[*input.TextField](s)[1].Text(); got != "Cần thêm phụ lục" {
 		t.Errorf("the form starts with %q", got)
 	}
+	s.OpenPlace(shell.PlaceOpinions)
+	expectText(t, s, i18n.T("state.unsent"))
 }
 
 func TestDeadlinePassesWhileMemberWrites(t *testing.T) {
@@ -212,4 +214,23 @@ func TestOfflineSecretaryIsNotToldThatTheLeaderHasIt(t *testing.T) {
 	}
 	s.Update()
 	expectText(t, s, i18n.T("consultation.submission_unsent"))
+}
+
+func TestUnsentAnswerIsKeptUntilCancelled(t *testing.T) {
+	s := screentest.New(t, fakeAt(consultationtest.Member, meeting.StageOpen)(), screentest.VietnameseOptions(1), desktop)
+	form := func() *answerForm { return s.TopView().(*page).form }
+	open(s)
+	choose(s, 0, 1)
+	choose(s, 1, 0)
+	form().remarks[0].SetText("Chưa rõ nguồn")
+	s.Pop()
+	open(s)
+	s.Tap("Gửi ý kiến")
+	expectText(t, s, "Không đồng ý. Chưa rõ nguồn")
+	s.Tap("Sửa ý kiến")
+	form().remarks[0].SetText("Nhầm")
+	s.Tap("Hủy")
+	if s.Tap("Sửa ý kiến"); form().remarks[0].Text() != "Chưa rõ nguồn" {
+		t.Error("the cancelled text is back")
+	}
 }

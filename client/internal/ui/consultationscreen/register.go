@@ -60,9 +60,14 @@ func (a *Area) buildCard(r consultations.Row) fyne.CanvasObject {
 		data.Subtitle = display.JoinWithDots(i18n.T("consultation.deadline", display.FormatDateTime(r.Deadline)), i18n.T("consultation.answered_count", r.Answered, r.Asked))
 	case meeting.StageClosed:
 		data.Subtitle = display.JoinWithDots(i18n.T("consultation.sent_on", datefmt.Date(r.Sent.Local())),
-			i18n.T("consultation.answered_count", r.Answered, r.Asked), i18n.T("consultation.passed_count", r.Passed, r.Questions))
+			i18n.T("consultation.answered_count", r.Answered, r.Asked))
+		if !r.IsAdvisory {
+			data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.T("consultation.passed_count", r.Passed, r.Questions))
+		}
 	}
 	switch {
+	case r.IsUnsent:
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("state.unsent"), widget.ChipOffline))
 	case r.Answer == protocol.AnswerGiven:
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.answered"), widget.ChipPositive).WithIcon(icons.Check))
 	case r.Answer == protocol.AnswerLate:
@@ -172,7 +177,7 @@ func pollTable(polls []consultations.Row) ([]table.Column, []table.Row) {
 		if !r.Sent.IsZero() {
 			answers = i18n.T("table.part_of", r.Answered, r.Asked)
 		}
-		if stage == meeting.StageClosed {
+		if stage == meeting.StageClosed && !r.IsAdvisory {
 			passed = i18n.T("table.part_of", r.Passed, r.Questions)
 		}
 		rows[i] = table.Row{ID: r.ID, Cells: []table.Cell{{Text: r.Title}, table.DateCell(r.Sent), table.DateCell(r.Deadline), {Text: answers}, {Text: passed}, state}}
