@@ -47,7 +47,7 @@ func (d *sessionScenario) compareAttendance(s meeting.Sitting) {
 		for _, m := range marks {
 			got[p] = append(got[p], m.As)
 		}
-		if s.Attendance.IsLate(p, s.Started) {
+		if attendance.IsLate(s.Attendance.ArrivalTime(p), s.Started) {
 			late = append(late, p)
 		}
 	}

@@ -109,11 +109,6 @@ func IsLate(arrived, due time.Time) bool {
 	return !arrived.IsZero() && !due.IsZero() && arrived.Truncate(time.Minute).After(due)
 }
 
-// IsLate reports whether the person first checked in after the due time.
-func (s Register) IsLate(who roster.PersonID, due time.Time) bool {
-	return IsLate(s.ArrivalTime(who), due)
-}
-
 // Quorum compares the members present with the number required.
 type Quorum struct {
 	Members int `json:"members"` // all members, present or not

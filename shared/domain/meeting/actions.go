@@ -118,7 +118,9 @@ func (s State) actionsIn(number int) map[PersonID][]action {
 		}
 		for _, v := range s.Contents[item].Votes {
 			if !v.Plan.InAdvance && x.includes(v.Opened) {
-				addVoters(out, v, s.RollCall(number))
+				// Until the announcement, a wrong roll call can be corrected unless the counts include everybody.
+				counted := s.Sealed[item].Votes[v.ID]
+				addVoters(out, v, v.State == Announced || v.State == Tallied && counted.Counted && counted.Result.NotVoted == 0, s.RollCall(number))
 			}
 		}
 		corrections := s.Secretariat[item].SpeakerCorrections()
@@ -133,10 +135,10 @@ func (s State) actionsIn(number int) map[PersonID][]action {
 }
 
 // addVoters adds the people who took part in a vote. A manual tally does not record who voted, so everyone whom it
-// counted as present took part. The state does not keep when a ballot was cast, so the action lasts as long as the
+// counted as present took part if isRollFinal. The state does not keep when a ballot was cast, so the action lasts as long as the
 // voter was present while the vote was open.
-func addVoters(actions map[PersonID][]action, v Voting, register attendance.Register) {
-	if v.Cause == ClosedByManualTally && !v.State.IsVoid() {
+func addVoters(actions map[PersonID][]action, v Voting, isRollFinal bool, register attendance.Register) {
+	if v.Cause == ClosedByManualTally && isRollFinal {
 		for _, who := range v.Roll.Present() {
 			actions[who] = append(actions[who], action{refusal: PersonVoted, from: v.Opened, to: v.Closed, approximate: v.Closed.After(v.Opened), inRoom: true})
 		}

@@ -15,7 +15,7 @@ func TestItemNumbersAfterPublication(t *testing.T) {
 		return w.state.ItemNumber(id)
 	}
 	for _, c := range []struct{ id, before, want string }{
-		{"first", "alpha", "0a"}, {"second", "beta", "1a"}, {"third", "second", "1b"}, {"last", "", "7"},
+		{"first", "alpha", "0a"}, {"second", "beta", "1a"}, {"third", "second", "1b"}, {"last", "", "4"},
 	} {
 		if got := add(meeting.ItemID(c.id), meeting.ItemID(c.before)); got != c.want {
 			t.Errorf("%s before %q is number %s, want %s", c.id, c.before, got, c.want)

@@ -2,6 +2,7 @@ package meeting
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -193,7 +194,12 @@ func (d *decision) numberForInsertedItem(parent, before ItemID) string {
 		taken[n] = true
 	}
 	if before == "" || at < 0 {
-		for n := len(siblings) + 1; ; n++ {
+		last := 0
+		for _, id := range siblings {
+			n, _ := strconv.Atoi(strings.TrimPrefix(d.state.ItemNumber(id), prefix)) // 0 for "7a"
+			last = max(last, n)
+		}
+		for n := last + 1; ; n++ {
 			if s := prefix + itoa(n); !taken[s] {
 				return s
 			}

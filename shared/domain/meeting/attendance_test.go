@@ -42,7 +42,7 @@ func TestSittingRecordsQuorum(t *testing.T) {
 		t.Errorf("after the member came: %+v", got)
 	}
 	began := w.state.Sittings[0].Started
-	if !w.state.Attendance.IsLate(member, began) || w.state.Attendance.IsLate(chair, began) || w.state.Attendance.IsLate(viceChair, began) {
+	if !attendance.IsLate(w.state.Attendance.ArrivalTime(member), began) || attendance.IsLate(w.state.Attendance.ArrivalTime(chair), began) || attendance.IsLate(w.state.Attendance.ArrivalTime(viceChair), began) {
 		t.Error("the member alone came late")
 	}
 	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left})

@@ -232,3 +232,14 @@ func TestBallotsIssuedLieBetweenThoseCastAndThePeoplePresent(t *testing.T) { // 
 		t.Errorf("ballots issued = %d, want 3", got)
 	}
 }
+
+func TestAmendmentTakesBackTheDisplayedAdoption(t *testing.T) { // [Q21]
+	for _, cmd := range []meeting.Command{meeting.PoseVote{Item: "alpha", Vote: "amend"}, meeting.OpenVote{Item: "alpha", Vote: "amend"}} {
+		s := matterScript{newOpenMeeting(t), t}
+		s.accept(prepareOnAlpha("adopt", draftPlan(meeting.Adoption)), meeting.PoseVote{Item: "alpha", Vote: "adopt"})
+		s.accept(prepareOnAlpha("amend", draftPlan(meeting.Amendment)), cmd)
+		if v, _ := s.state.Contents["alpha"].FindVote("adopt"); v.State != meeting.Prepared {
+			t.Errorf("after %s the adoption is %s", cmd.Kind(), v.State)
+		}
+	}
+}

@@ -1,7 +1,6 @@
 package meeting
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -53,7 +52,17 @@ func (a Attendance) Stay() attendance.Stay {
 // only what people recorded: check-ins, the secretaries' marks and corrections, and the guests' visits. See rule [C20]
 // of the specification.
 func (s State) AttendanceAt(number int) map[PersonID]Attendance {
-	x, register := s.Sittings[number-1], s.RollCall(number)
+	x := s.Sittings[number-1]
+	out := x.AttendanceFrom(s.RollCall(number))
+	for who, visits := range visitsByGuestInSitting(s, x) {
+		correction, _ := s.Secretariat[""].AttendanceCorrection(number, who)
+		out[who] = out[who].withVisits(visits, correction.At)
+	}
+	return out
+}
+
+// AttendanceFrom is like State.AttendanceAt, for the given roll call and without the guests' visits.
+func (x Sitting) AttendanceFrom(register attendance.Register) map[PersonID]Attendance {
 	markedTogether := map[attendance.PresenceChange]int{}
 	for _, entries := range register {
 		for _, e := range entries {
@@ -69,10 +78,6 @@ func (s State) AttendanceAt(number int) map[PersonID]Attendance {
 			a.add(e, beforeOpening, e.Corrected || !afterEnd && !isRollCall)
 		}
 		out[who] = a
-	}
-	for who, visits := range visitsByGuestInSitting(s, x) {
-		correction, _ := s.Secretariat[""].AttendanceCorrection(number, who)
-		out[who] = out[who].withVisits(visits, correction.At)
 	}
 	return out
 }
@@ -114,11 +119,15 @@ func (a *Attendance) leave(at time.Time) {
 }
 
 // withVisits adds a guest's visits. For a guest who did not check in, they are the periods of attendance. correctedAt is
-// when the attendance was last corrected, or zero; earlier visits that contradict the correction are dropped.
+// when the attendance was last corrected, or zero; earlier visits are limited to the corrected stay.
 func (a Attendance) withVisits(visits []Visit, correctedAt time.Time) Attendance {
-	a.Visits = slices.DeleteFunc(visits, func(v Visit) bool {
-		return !v.Entered.IsZero() && v.Entered.Before(correctedAt) && (!a.InRoom || !a.Stay().Covers(v.Entered, cmp.Or(v.Left, v.Entered)))
-	})
+	for _, v := range visits {
+		if v.Entered.IsZero() || !v.Entered.Before(correctedAt) {
+			a.Visits = append(a.Visits, v)
+		} else if a.InRoom {
+			a.Visits = append(a.Visits, v.within(a.spans)...)
+		}
+	}
 	if !a.Arrived.IsZero() || a.Attended && !correctedAt.IsZero() {
 		return a
 	}
@@ -208,6 +217,23 @@ func mergeVisits(visits []Visit) (out []Visit) {
 			continue
 		}
 		out = append(out, v)
+	}
+	return out
+}
+
+// within returns the parts of the visit that fall within the spans.
+func (v Visit) within(spans []attendance.Span) (out []Visit) {
+	for _, span := range spans {
+		part := v
+		if span.From.After(v.Entered) {
+			part.Entered = span.From
+		}
+		if !span.To.IsZero() && (v.Left.IsZero() || span.To.Before(v.Left)) {
+			part.Left = span.To
+		}
+		if part.Left.IsZero() || part.Left.After(part.Entered) {
+			out = append(out, part)
+		}
 	}
 	return out
 }

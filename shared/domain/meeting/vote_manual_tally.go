@@ -1,6 +1,8 @@
 package meeting
 
 import (
+	"slices"
+
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/poll"
 )
@@ -77,7 +79,7 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	if err != nil {
 		return err
 	}
-	if sealed := d.state.Sealed[c.Item].Votes[c.Vote]; again && sealed.Counted && sealed.Result.Equal(result) {
+	if sealed := d.state.Sealed[c.Item].Votes[c.Vote]; again && sealed.Counted && sealed.Result.Equal(result) && slices.Equal(v.Roll.Absent, roll.Absent) {
 		return nil
 	}
 	d.emit(c.Item, VoteOpened{Vote: c.Vote, Roll: roll, About: d.resolveDocumentVersion(c.Item, v.Plan.About), SincePosed: countsLeavers})

@@ -223,12 +223,24 @@ func (d *decision) extendAfterOutage(c ExtendVote) {
 	}
 }
 
+// deferAdoption takes back the displayed question on adopting a draft if the given vote amends that draft, because the
+// amendment is decided first.
+func (c Content) deferAdoption(vote VoteID) Content {
+	amendment, _ := c.FindVote(vote)
+	for _, v := range c.Votes {
+		if amendment.Plan.Kind == Amendment && v.Plan.Kind == Adoption && v.State == QuestionDisplayed && v.Plan.draft() == amendment.Plan.draft() {
+			c, _ = c.withVote(v.ID, func(v *Voting) { v.State, v.Posed = Prepared, time.Time{} })
+		}
+	}
+	return c
+}
+
 func (c Content) applyVoteOpening(e Event) (Content, bool) {
 	switch b := e.Body.(type) {
 	case VotePosed:
-		return c.withVote(b.Vote, func(v *Voting) { v.State, v.Posed = QuestionDisplayed, e.At })
+		return c.deferAdoption(b.Vote).withVote(b.Vote, func(v *Voting) { v.State, v.Posed = QuestionDisplayed, e.At })
 	case VoteOpened:
-		return c.withVote(b.Vote, func(v *Voting) {
+		return c.deferAdoption(b.Vote).withVote(b.Vote, func(v *Voting) {
 			v.State, v.Roll, v.Opened, v.Deadline, v.Key = AcceptingBallots, b.Roll, e.At, b.Deadline, b.Key
 			if b.SincePosed {
 				v.Opened = v.Posed

@@ -36,11 +36,12 @@ type Attendee struct {
 	CanBeExcused bool
 
 	mayComeLate bool
+	hasStandIn  bool
 }
 
 // IsExpected reports whether the person has no attendance entry yet and has not declined.
 func (a Attendee) IsExpected() bool {
-	return a.Presence == "" && a.InvitationResponse.Reply != meeting.Absent && a.InvitationResponse.Reply != meeting.SendsSubstitute
+	return a.Presence == "" && !a.hasStandIn && a.InvitationResponse.Reply != meeting.Absent && a.InvitationResponse.Reply != meeting.SendsSubstitute
 }
 
 // AttendanceView is the view model of the attendance list for the current or next sitting.
@@ -131,18 +132,18 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 		out.OpensAt = c.State.Starts.Add(-meeting.CheckInWindow)
 	}
 	out.CanStartNext = out.CanRecordAttendance && agenda.SittingJustEnded(c.State, c.Now)
-	sheet, due := c.State.RollCall(0), time.Time{}
+	sheet, due, ended := c.State.RollCall(0), time.Time{}, time.Time{}
 	out.SittingNumber = len(c.State.Sittings) + 1
 	if n := len(c.State.Sittings); n > 0 {
 		switch {
 		case agenda.IsSittingInProgress(c.State.Phase):
 			out.SittingNumber, due = n, c.State.ArrivalDeadline()
 		case showsAttendanceOfEndedSitting(c):
-			out.SittingNumber, due, sheet = n, c.State.ArrivalDeadline(), c.State.RollCall(n)
+			out.SittingNumber, due, sheet, ended = n, c.State.ArrivalDeadline(), c.State.RollCall(n), c.State.Sittings[n-1].Ended
 		}
 	}
 	people := invitees.Get(c.View.Memo, c.ID, inviteesInput{c.ForPeople(), out.CanRecordAttendance})
-	list := attendees.Get(c.View.Memo, c.ID, attendeesInput{people, sheet, due})
+	list := attendees.Get(c.View.Memo, c.ID, attendeesInput{people, sheet, due, ended})
 	out.Rows, out.StandInCount, out.OtherAttendeeCount = list.Rows, list.StandInCount, list.OtherAttendeeCount
 	return out
 }
@@ -155,9 +156,11 @@ type inviteesInput struct {
 // invitees lists the rows of the roll call, without their entries.
 var invitees = memo.New("invitees", func(c inviteesInput) []Attendee {
 	var members, others []Attendee
+	standIns := c.State.StandIns()
 	for _, p := range c.Participants() {
 		row := Attendee{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, IsGuest: p.HasRole(meeting.Guest),
 			InvitationResponse: c.State.InvitationAnswerOf(p.Person), CanBeExcused: p.ExpectsRSVP(), mayComeLate: p.IsGuest()}
+		_, row.hasStandIn = standIns[p.Person]
 		if !c.ShowsReasons {
 			row.InvitationResponse.Reason = ""
 		}
@@ -177,15 +180,17 @@ type attendeesInput struct {
 	Invitees []Attendee
 	Register attendance.Register
 	Due      time.Time // arrivals after it are late
+	Ended    time.Time // of the sitting, or zero
 }
 
 // attendees builds the rows of an AttendanceView and their counts.
 var attendees = memo.New("roll call", func(in attendeesInput) (out AttendanceView) {
 	out.Rows = slices.Clone(in.Invitees)
+	stays := meeting.Sitting{Started: in.Due, Ended: in.Ended}.AttendanceFrom(in.Register) // as in the minutes
 	for i := range out.Rows {
 		row := &out.Rows[i]
 		last := in.Register.LatestEntry(row.ID)
-		row.Presence, row.Since, row.ArrivedLate = last.As, last.At, !row.mayComeLate && in.Register.IsLate(row.ID, in.Due)
+		row.Presence, row.Since, row.ArrivedLate = last.As, last.At, !row.mayComeLate && attendance.IsLate(stays[row.ID].Arrived, in.Due)
 		switch {
 		case row.IsMember || row.Presence != attendance.Present:
 		case row.StandInFor != "":

@@ -74,3 +74,14 @@ func TestSecretaryIsToldWhenTheRollCallOpens(t *testing.T) {
 		}
 	}
 }
+
+func TestMemberWithAStandInIsNotExpected(t *testing.T) {
+	m := agendatest.New(t)
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "thay", Name: "Thay", StandInFor: "ngan"}})
+	m.MustExecute("van", meeting.Publish{})
+	for _, r := range attendanceView(agenda.NewMeetingContext(m.View("van"), "m", m.Now)).Rows {
+		if r.IsExpected() == (r.ID == "ngan") {
+			t.Errorf("%s is expected: %t", r.ID, r.IsExpected())
+		}
+	}
+}

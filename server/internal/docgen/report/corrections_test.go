@@ -162,3 +162,13 @@ func TestCorrectedSpeakerIsListedAlthoughRemovedBeforeTheSitting(t *testing.T) {
 		t.Errorf("got %+v, want a non-member who attended by telephone", a)
 	}
 }
+
+func TestCorrectedGuestKeepsTheItem(t *testing.T) {
+	s := newCommune(t).open(sevenMembers...)
+	s.at(24, 9, 0).mustExecute(chairman, setItem("road", meeting.Running), meeting.SetGuestPresence{Item: "road", As: attendance.Present})
+	s.at(24, 9, 40).mustExecute(chairman, setItem("road", meeting.Done), meeting.Close{})
+	from := s.at(24, 9, 10).now
+	s.at(25, 8, 0).mustExecute(secretary, meeting.CorrectAttendance{Sitting: 1, Person: guest, As: attendance.Present,
+		Spans: []attendance.Span{{From: from, To: from.Add(10 * time.Minute)}}, Reason: "Nhầm giờ"})
+	wantInDocument(t, s.documentTextsByKind()["minutes"], true, "(dự nội dung 2 từ 09 giờ 10 đến 09 giờ 20)")
+}

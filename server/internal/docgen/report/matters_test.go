@@ -61,7 +61,7 @@ func TestDocumentsStateTheOutcomeOfAMatter(t *testing.T) {
 			}
 		}, []string{"protocols: Ban kiểm phiếu: đồng chí Lê Văn D.", "protocols: Số người cần bầu: 2", "protocols: Trúng cử: Ông Giáp; còn thiếu 1 người.",
 			"protocols: (vòng 2)", "protocols: Lê Văn E.", "protocols: Số người cần bầu: 1. Số phiếu thu được: 6.",
-			"protocols: Số phiếu hợp lệ: 5. Số phiếu không hợp lệ: 1. Có mặt không gửi phiếu: 1.\n", "protocols: Trúng cử: Ông Giáp, Ông Bính.",
+			"protocols: Số phiếu hợp lệ: 5. Số phiếu không hợp lệ: 1. Có mặt không tham gia: 1.\n", "protocols: Trúng cử: Ông Giáp, Ông Bính.",
 			"protocols: Xác nhận của Ban kiểm phiếu", "protocols: Lê Văn D.", "minutes: Bầu cử (vòng 2)", "minutes: không hợp lệ 01", "minutes! biểu quyết lại",
 			"notice: Bầu cử: “Bầu tổ thẩm định”. Trúng cử: Ông Giáp, Ông Bính.", "notice! Bà Ất"}},
 		"an amended draft that is replaced after its adoption": {func(s *meetingScript) {

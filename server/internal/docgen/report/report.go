@@ -118,7 +118,11 @@ func (v Vote) nonVoterRows() []resultRow {
 	if v.Voting.Plan.InAdvance {
 		return []resultRow{{label: "Không gửi ý kiến", count: v.Result.NotVoted + v.Result.Absent}}
 	}
-	return []resultRow{{label: v.Translate("vote.silent"), count: v.Result.NotVoted}, {label: v.Translate("vote.absent"), count: v.Result.Absent}}
+	silent := v.Translate("vote.silent")
+	if v.Voting.IsManual() {
+		silent = v.Translate("vote.silent_manual")
+	}
+	return []resultRow{{label: silent, count: v.Result.NotVoted}, {label: v.Translate("vote.absent"), count: v.Result.Absent}}
 }
 
 func (v Vote) name(who meeting.PersonID) string {

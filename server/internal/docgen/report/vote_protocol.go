@@ -242,7 +242,22 @@ func (v Vote) percent(n int) string {
 func (v Vote) correctionTexts() (out []string) {
 	for _, c := range v.Voting.Corrections {
 		out = append(out, fmt.Sprintf("Đã đính chính lúc %s, %s. Kết quả công bố trước đó: %s. Lý do: %s.", datefmt.LongTime(c.At.In(v.Zone)),
-			datefmt.LongDate(c.At.In(v.Zone)), v.resultSentence(c.Result), strings.TrimRight(c.Reason, ". ")))
+			datefmt.LongDate(c.At.In(v.Zone)), v.earlierResultText(c.Result), strings.TrimRight(c.Reason, ". ")))
+	}
+	return out
+}
+
+// earlierResultText returns the sentence about a result that was corrected. If the current result has the same sentence,
+// it adds the counts that differ.
+func (v Vote) earlierResultText(earlier poll.Result) string {
+	out := v.resultSentence(earlier)
+	if out != v.resultSentence(v.Result) {
+		return out
+	}
+	for i, row := range v.resultRows() {
+		if i < len(earlier.Options) && earlier.Options[i].Count != row.count {
+			out += fmt.Sprintf("; “%s”: %d", row.label, earlier.Options[i].Count)
+		}
 	}
 	return out
 }

@@ -123,3 +123,15 @@ func TestMinutesExplainAnItemWithoutARecord(t *testing.T) {
 	s.mustExecute(chairman, meeting.RecordConclusion{Item: "other", Text: "Thống nhất."})
 	wantInDocument(t, s.documentTextsByKind()["minutes"], false, sentence)
 }
+
+func TestMinutesAfterAWrongRollCallAndAMiscount(t *testing.T) {
+	s := newCommune(t).open(sevenMembers...)
+	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+	plan.Question = "Thông qua mức phí"
+	hands := meeting.EnterManualTally{Item: "fee", Vote: "v", Tally: poll.ManualTally{Cast: 6, Counts: []int{5, 1, 0}}}
+	s.mustExecute(secretary, meeting.PrepareVote{Item: "fee", Vote: "v", Plan: plan}, hands)
+	s.at(24, 9, 0).mustExecute(secretary, meeting.RecordPresence{People: []meeting.PersonID{"m7"}, As: attendance.Absent}, hands)
+	s.mustExecute(chairman, meeting.AnnounceVote{Item: "fee", Vote: "v", Recounts: 1},
+		meeting.CorrectManualTally{Item: "fee", Vote: "v", Tally: poll.ManualTally{Cast: 6, Counts: []int{5, 0, 1}}, Reason: "Đếm nhầm"})
+	wantInDocument(t, s.documentTextsByKind()["minutes"], true, "Thành viên dự họp: 6/7", "“Không tán thành”: 1")
+}
