@@ -24,8 +24,8 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	c.fillActingSecretary(&out)
 	out.NextStep, out.Alternative, out.Stage = c.nextSteps()
 	out.Quorum, out.Guests = rollcall.QuorumForAttendanceList(c.MeetingContext), rollcall.BuildGuestsView(c.MeetingContext)
-	if out.NextStep.Kind == StepOpenSitting {
-		out.OpeningQuorum = rollcall.QuorumAfter(c.MeetingContext, out.NextStep.command) // which checks the chair in
+	if out.NextStep.Kind == StepOpenSitting || out.Alternative.Kind == StepOpenSitting {
+		out.OpeningQuorum = rollcall.QuorumAfter(c.MeetingContext, meeting.OpenSitting{}) // which checks the chair in
 	}
 	out.Followers = v.Followers[protocol.ItemStream(meetingID, string(s.Current))]
 	for _, who := range s.Contents[s.Current].PresenterRequests {

@@ -95,6 +95,9 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	}
 	out.Meeting, out.Title, out.Phase, out.PhaseTranslationKey = meetingID, s.Title, s.Phase, agenda.MessageKeyByPhase[s.Phase]
 	out.Starts, out.Place, out.BreakEndsAt, out.Mode = s.Starts, s.Place, s.ResumesAt, s.ProjectorView
+	if n := len(s.Sittings); n > 0 && !s.Starts.After(s.Sittings[n-1].Ended) {
+		out.Starts = time.Time{} // it was the time of an earlier sitting
+	}
 	out.CurrentItemHidden = c.IsCurrentItemHidden()
 	if !agenda.IsSittingInProgress(s.Phase) {
 		expected := expectedAttendees.Get(v.Memo, meetingID, c.ForPeople())
@@ -118,7 +121,7 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	p := c.CurrentPresentation()
 	out.PresenterName, out.Position = p.PresenterName, p.Position
 	c.fillSpeakers(&out)
-	out.PresenterIsReporter = p.PresenterName != "" && s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
+	out.PresenterIsReporter = p.PresenterName != "" && !p.PresenterIsAbsent && s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
 	out.Vote = votes.BuildVoteOnProjector(v, meetingID, deviceTime, s.Current)
 	d, ok := s.Contents[p.Position.Item].Document(p.Position.Place.Document)
 	if shown, _ := d.Version(p.Position.Place.Version); ok && !v.Roster.ErasedFiles[shown.Hash] && v.BlockedCode(meetingID, p.Position.Item, d.Handling) == "" {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/seating"
@@ -195,5 +196,31 @@ func TestProjectorRedactsRestrictedItemsUntilRunning(t *testing.T) {
 	m.MustExecute("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
 	if v := projectorView(m.View("screen"), "m", agendatest.CommandTime); v.Item.Title != "Nhân sự" || len(v.Items) == 0 || v.Items[0].Title != "Nhân sự" {
 		t.Errorf("while the item runs: %q, %+v", v.Item.Title, v.Items)
+	}
+}
+
+func TestSecondSittingWithoutTheReporter(t *testing.T) { // [C13]
+	m := agendatest.New(t)
+	m.MustExecute("van", meeting.AddItem{ID: "1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo", Reporter: "ngan"}})
+	m.MustExecute("van", meeting.Publish{})
+	start := func() ProjectorView {
+		m.MustExecute("tuong", meeting.OpenSitting{})
+		m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+		return projectorView(m.View("van"), "m", m.Now)
+	}
+	if start().PresenterIsReporter {
+		t.Error("a reporter who has not arrived is said to present")
+	}
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Done})
+	m.MustExecute("tuong", meeting.EndSitting{})
+	if at := projectorView(m.View("van"), "m", m.Now).Starts; !at.IsZero() {
+		t.Errorf("the next sitting is announced for %v", at)
+	}
+	if v := consoleView(m.View("tuong"), "m", m.Now); v.Alternative.Kind != StepOpenSitting || !v.Alternative.Enabled {
+		t.Errorf("the chair cannot open the next sitting: %+v", v.Alternative)
+	}
+	m.MustExecute("van", meeting.RecordPresence{People: []meeting.PersonID{"ngan"}, As: attendance.Absent})
+	if got := start().PresenterName; got != "Tường" {
+		t.Errorf("%s presents in the afternoon", got)
 	}
 }

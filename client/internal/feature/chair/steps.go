@@ -114,6 +114,9 @@ func (c meetingContext) nextSteps() (next, alternative Step, stage Stage) {
 		next, alternative, stage = c.itemProgress().steps()
 	} else {
 		next = c.nextStepForPhase()
+		if c.State.Phase == meeting.Adjourned && next.Kind == StepCloseMeeting { // to reopen an item
+			alternative = Step{Kind: StepOpenSitting, LabelTranslationKey: "chair.open_next_sitting", command: meeting.OpenSitting{}}
+		}
 	}
 	next.Enabled, alternative.Enabled = c.canPerform(next), c.canPerform(alternative)
 	return next, alternative, stage

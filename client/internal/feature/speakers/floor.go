@@ -187,7 +187,9 @@ func (svc *Service) GiveFloor(meetingID string, person meeting.PersonID, makePre
 // ExtendSpeakingTime gives the current speaker extra time. If the speaker's time has already run out, the extra time
 // starts now.
 func (svc *Service) ExtendSpeakingTime(meetingID string, extra time.Duration) error {
-	s := svc.Floor(meetingID).Speaker
+	v := svc.Floor(meetingID)
+	svc.SetSpeechTimeLimit(meetingID, v.TimeLimit) // later speakers do not inherit the extra time
+	s := v.Speaker
 	limit := max(s.Elapsed(svc.device.Now()), s.Limit) + extra
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
 		return meeting.LimitSpeech{Item: i, Person: s.ID, Seconds: int(limit.Round(time.Second) / time.Second)}

@@ -90,3 +90,18 @@ func TestRefusedQuestionIsKeptUntilDiscarded(t *testing.T) {
 		t.Errorf("after discarding: %+v", got)
 	}
 }
+
+func TestExtraTimeIsForOneSpeaker(t *testing.T) {
+	m := agendatest.NewSitting(t, agendatest.Size{People: 4, Items: 1})
+	m.MustExecute("tuong", meeting.GiveFloor{Item: agendatest.Item(0), To: "ngan", Seconds: 300})
+	d := devicetest.New(t, m.View("tuong"), agendatest.CommandTime)
+	svc := New(d)
+	d.SimulateSignIn()
+	if err := svc.ExtendSpeakingTime("m", 2*time.Minute); err != nil {
+		t.Fatal(err)
+	}
+	m.MustExecute("tuong", d.TakeCommands()[0])
+	if d.SetView(m.View("tuong")); svc.Floor("m").TimeLimit != 5*time.Minute {
+		t.Errorf("the next speaker gets %v", svc.Floor("m").TimeLimit)
+	}
+}

@@ -16,10 +16,10 @@ const (
 	maxTitleWords            = 7
 )
 
-// closeMeetingConfirmation asks before the meeting is closed, and lists the unfinished items and unapproved conclusions.
+// closeMeetingConfirmation asks before the meeting is closed, and lists the unfinished items and votes, and unapproved conclusions.
 // earlierQuestions counts the questions that wait in items other than the running one.
 func closeMeetingConfirmation(items []agenda.ItemRow, earlierQuestions int) widget.Confirmation {
-	var waiting, suspended, unapproved []agenda.ItemRow
+	var waiting, suspended, unapproved, undecided []agenda.ItemRow
 	for _, i := range items {
 		switch {
 		case i.SubItemCount > 0 && slices.ContainsFunc(items, func(sub agenda.ItemRow) bool { return sub.IsCurrent && sub.Parent == i.ID }):
@@ -29,12 +29,15 @@ func closeMeetingConfirmation(items []agenda.ItemRow, earlierQuestions int) widg
 		case i.State == meeting.Suspended:
 			suspended = append(suspended, i)
 		}
+		if (i.IsCurrent || i.State == meeting.Done) && slices.ContainsFunc(i.Votes, func(v agenda.ItemVote) bool { return v.IsUndecided }) {
+			undecided = append(undecided, i)
+		}
 		if i.Conclusion.Text != "" && i.Conclusion.ApprovedAt.IsZero() {
 			unapproved = append(unapproved, i)
 		}
 	}
 	help := i18n.Join("\n\n", briefItemList(i18n.T("chair.close_not_opened"), waiting), briefItemList(i18n.T("chair.close_suspended"), suspended),
-		briefItemList(i18n.T("chair.close_unapproved"), unapproved), i18n.T("chair.close_help"))
+		briefItemList(i18n.T("chair.close_undecided"), undecided), briefItemList(i18n.T("chair.close_unapproved"), unapproved), i18n.T("chair.close_help"))
 	if earlierQuestions > 0 {
 		help = i18n.Join("\n\n", i18n.T("chair.close_questions", earlierQuestions), help)
 	}

@@ -2,6 +2,7 @@ package chairscreen
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -55,6 +56,15 @@ func TestCloseMeetingDialogListsUnfinishedItems(t *testing.T) {
 					}
 				})
 			})
+		}
+	}
+}
+
+func TestCloseMeetingDialogListsVotesWithoutAResult(t *testing.T) {
+	for _, isUndecided := range []bool{true, false} {
+		items := []agenda.ItemRow{{Number: "1", State: meeting.Done, Votes: []agenda.ItemVote{{IsUndecided: isUndecided}}}}
+		if help := closeMeetingConfirmation(items, 0).HelpText; strings.Contains(help, i18n.T("chair.close_undecided")) != isUndecided {
+			t.Errorf("undecided: %v, help: %s", isUndecided, help)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package chairscreen
 import (
 	"fmt"
 	"slices"
+	"strconv"
 
 	"fyne.io/fyne/v2"
 
@@ -21,7 +22,10 @@ func (s *Screen) refreshHeader() {
 	v := s.view
 	title, long, short := v.Title, i18n.T("agenda.title"), i18n.T("agenda.title")
 	if item, ok := s.currentItem(); ok {
-		count := len(slices.DeleteFunc(slices.Clone(v.Items), func(i agenda.ItemRow) bool { return i.Parent != "" }))
+		count := len(slices.DeleteFunc(slices.Clone(v.Items), func(i agenda.ItemRow) bool {
+			_, err := strconv.Atoi(i.Number) // "2.1" and "2a" do not raise the last number
+			return err != nil
+		}))
 		title, long, short = itemTitle(item), i18n.T("chair.item_of", item.Number, count), fmt.Sprint(item.Number, "/", count)
 	}
 	s.timeChip.Set(s.timeText())

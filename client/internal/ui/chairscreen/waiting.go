@@ -48,7 +48,9 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	if vote.Text != "" && !vote.IsBlocked && v.NextStep.Kind == chair.StepEnterTally {
 		rows[len(rows)-1].Subtitle = i18n.T("vote.chair.awaits_tally")
 	}
-	add(vote.HasVacantSeats, true, icons.RefreshCw, i18n.T("vote.chair.next_round"), func() { s.votes.OpenVotePage(s.voteStatus().Vote) })
+	add(vote.HasVacantSeats, true, icons.RefreshCw, i18n.T("vote.chair.next_round"), func() {
+		s.votes.OpenVotePage(cmp.Or(s.voteStatus().Announced, s.voteStatus().Vote))
+	})
 	script, _ := s.services.Scripts.Script(s.meetingID, v.CurrentItem)
 	add(script != "", false, icons.ScrollText, i18n.T("script.title"), func() {
 		item, _ := s.currentItem()

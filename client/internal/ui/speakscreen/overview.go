@@ -74,7 +74,9 @@ var questionStateKeys = map[floor.QuestionState]string{floor.CalledForAnswer: "q
 func questionCards(questions []speakers.QuestionRow) (out []fyne.CanvasObject) {
 	for _, q := range questions {
 		data := widget.CardData{Title: q.Text, Subtitle: i18n.T("question.from_to", q.Asker.Name, q.Addressee.Name)}
-		if key, ok := questionStateKeys[q.State]; ok {
+		if q.State == floor.CalledForAnswer && !q.BeingAnswered {
+			data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.T("question.was_called", q.Addressee.Name))
+		} else if key, ok := questionStateKeys[q.State]; ok {
 			data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.T(key))
 		}
 		out = append(out, widget.NewCard(data, nil))

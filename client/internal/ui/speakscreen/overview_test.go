@@ -92,3 +92,13 @@ func TestPeopleTabMarksOnlyTheMinority(t *testing.T) {
 		}
 	}
 }
+
+func TestEndedAnswerIsNotShownAsRunning(t *testing.T) {
+	f := fakeInDiscussion()
+	f.DebateView.Questions[0].State = floor.CalledForAnswer
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.Pop()
+	if s.OpenAgenda("m"); s.ShowsText(i18n.T("question.answering")) {
+		t.Error("nobody is answering")
+	}
+}

@@ -233,3 +233,15 @@ func TestManualTallyScreenshots(t *testing.T) {
 		})
 	}
 }
+
+func TestCorrectingAnyCountClearsTheSumError(t *testing.T) {
+	o := &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: showOfHandsTally()}
+	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
+	chair.OpenVotePage(manualTallyRow().VoteRef)
+	tapButton(t, canvas, "vote.figures.enter")
+	fillFields(canvas, "13", "3", "2")
+	tapButton(t, canvas, "common.save")
+	if fillFields(canvas, "12"); showsText(canvas, i18n.T("vote.figures.more_than_there", 18, 17)) {
+		t.Error("the old total is still shown")
+	}
+}

@@ -45,6 +45,7 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 	s := Status{Vote: vote.VoteRef, Text: vote.Question, HasVacantSeats: hasVacantSeats(vote)}
 	if vote.State == meeting.Prepared && latest.State == meeting.Announced && latest.Result != nil {
 		s.Announced, s.AnnouncedText = latest.VoteRef, translatePhrase(latest.Result.Sentence)
+		s.HasVacantSeats = hasVacantSeats(latest)
 	}
 	switch {
 	case vote.State.IsVoid():

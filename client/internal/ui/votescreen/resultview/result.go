@@ -71,6 +71,8 @@ func buildApprovalResultBar(result votes.VoteResult, largeText bool) []fyne.Canv
 		silent := i18n.T("vote.silent")
 		if result.IsWrittenOpinion {
 			silent = i18n.T("vote.ahead.silent")
+		} else if result.IsManual {
+			silent = i18n.T("vote.silent_manual")
 		}
 		add(chart.ResultBarSegment{Count: result.NotVotedCount, IsNonVoters: true}, silent, theme.SecondaryTextColor)
 	}

@@ -197,6 +197,9 @@ func (f *form) isImpliedZero(field *input.TextField) bool {
 
 // onChanged updates the sum, and asks for the Chairman's vote if it breaks a tie.
 func (f *form) onChanged() {
+	for _, field := range f.allFields() { // an error about a sum may be under another field
+		field.SetError("")
+	}
 	if f.ballotsCastField != nil {
 		f.updateGradeSums()
 	}
