@@ -15,6 +15,18 @@ import (
 
 // In want, each line is "title|presenter|unit|minutes". A sub-item starts with ">" and a doubtful item with "?".
 var cases = map[string]struct{ pasted, want string }{
+	"dashes within the subject": {
+		"1. Đồng chí Nguyễn Văn An - Chủ tịch UBND xã phát biểu khai mạc\n2. Văn phòng HĐND - UBND báo cáo công tác tháng 11", `
+Đồng chí Nguyễn Văn An - Chủ tịch UBND xã phát biểu khai mạc|Đồng chí Nguyễn Văn An - Chủ tịch UBND xã||0
+Văn phòng HĐND - UBND báo cáo công tác tháng 11||Văn phòng HĐND - UBND|0`},
+	"clauses that start like a unit": {
+		"1. Văn phòng thông qua chương trình phiên họp\n2. Ban hành Kế hoạch thực hiện Đề án 06\n3. Phòng Kinh tế thông qua Tờ trình dự toán", `
+Văn phòng thông qua chương trình phiên họp|||0
+Ban hành Kế hoạch thực hiện Đề án 06|||0
+Phòng Kinh tế thông qua Tờ trình dự toán|||0`},
+	"chair before the presenter": {
+		"TT\tNội dung\tChủ trì\tNgười trình bày\n1\tDự toán\tChủ tịch UBND xã\tĐ/c Lê Văn Cường\n", `
+Dự toán|Đ/c Lê Văn Cường||0`},
 	"Word table with a letterhead": {
 		"ỦY BAN NHÂN DÂN\r\nXÃ TÂN AN\tCỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM\r\nCHƯƠNG TRÌNH\r\n" +
 			"STT\tThời gian\tNội dung\tNgười thực hiện\tGhi chú\r\n" +

@@ -77,6 +77,11 @@ var (
 	trailingVerb  = pattern(`^\s*(?:do )?(.*?)\s+` + verbExpr + `[\s.;]*$`)
 	presenterTail = pattern(`(?:(?:\s[-–—]|[:;.]\s)\s*|,?\s+do\s+)(` + personExpr + `|` + unitExpr + `|` + roleExpr + `)`)
 	presenterHead = pattern(`^\s*((?:` + personExpr + `|` + unitExpr + `).{0,120}?)\s*\b` + verbExpr + `\s`)
+	// onlyName and joinedBodies show that a dash is within the subject: "name - position", "HĐND - UBND".
+	onlyName     = pattern(`^\s*(?:đ/c|đc|đồng chí|ông|bà)(?-i:(?: \p{Lu}\p{Ll}*)+)\s*$`)
+	joinedBodies = pattern(`(?:hđnd|đảng ủy|đảng uỷ)\s*\n(?:hđnd|ubnd)`)
+	// otherVerb shows that a text is a clause, not a name.
+	otherVerb = pattern(`ban hành|thông qua|triển khai|đánh giá|xem xét|thảo luận|cho ý kiến|quán triệt`)
 )
 
 const separatorRunes = " \f,;:(/-–—"
@@ -176,7 +181,7 @@ func (e *entry) setTitle(s string) {
 		e.setPresenter(s[at[2]:])
 		s = s[:at[0]]
 	}
-	if m := presenterHead().FindStringSubmatch(s); m != nil && e.Presenter == "" {
+	if m := presenterHead().FindStringSubmatch(s); m != nil && e.Presenter == "" && !otherVerb().MatchString(m[1]) {
 		e.setPresenter(m[1])
 	}
 	e.Title = s
@@ -188,7 +193,7 @@ func isPresenterTail(title, separator, tail string) bool {
 	if strings.Contains(separator, "do") {
 		return trailingVerb().MatchString(tail)
 	}
-	return !logistics().MatchString(title)
+	return !logistics().MatchString(title) && !onlyName().MatchString(title) && !joinedBodies().MatchString(title+"\n"+tail)
 }
 
 // parseLine reads a line of a list, or a table row whose columns are not known.

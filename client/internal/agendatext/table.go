@@ -38,7 +38,7 @@ var columnHeadings = []struct {
 // parseHeader returns the columns of a header row, or nil if the line is not one.
 func parseHeader(line string) []column {
 	var columns []column
-	known := 0
+	known, chair := 0, -1
 	for cell := range strings.SplitSeq(strings.TrimRight(line, " \t"), "\t") {
 		c, name := otherColumn, text.LowerWithoutAccents(strings.Join(strings.Fields(cell), " "))
 		for _, h := range columnHeadings {
@@ -47,6 +47,11 @@ func parseHeader(line string) []column {
 				known++
 				break
 			}
+		}
+		if c == presenterColumn && chairHeading().MatchString(name) {
+			chair = len(columns)
+		} else if c == presenterColumn && chair >= 0 && !attendeeHeading().MatchString(name) {
+			columns[chair] = otherColumn
 		}
 		columns = append(columns, c)
 	}
@@ -170,3 +175,8 @@ func parseRow(cells []string, columns []column) (e entry) {
 	e.setTitle(title)
 	return e
 }
+
+// chairHeading matches a column that names the presenter only if no later column does.
+var chairHeading = pattern(`^(nguoi )?(chu tri|dieu hanh)\b`)
+
+var attendeeHeading = pattern(`^nguoi (du|tham|phoi hop|ghi)\b`)

@@ -1,6 +1,7 @@
 package device
 
 import (
+	"cmp"
 	"errors"
 
 	"phonghop/client/internal/core/session"
@@ -42,7 +43,14 @@ func NewError[Code ~string](code Code) error { return &session.Error{Code: strin
 func ErrorCode(err error) string {
 	var refused *meeting.Refusal
 	if errors.As(err, &refused) {
-		return TranslatableErrorCode(string(refused.Code))
+		return cmp.Or(uiCodeByRefusal[*refused], TranslatableErrorCode(string(refused.Code)))
 	}
 	return TranslatableErrorCode(session.CodeOf(err))
+}
+
+// uiCodeByRefusal holds the refusals that the general text of their code does not explain.
+var uiCodeByRefusal = map[meeting.Refusal]string{
+	{Code: meeting.InUse, What: "last secretary"}: "needs_secretary",
+	{Code: meeting.Invalid, What: "member"}:       "roles_conflict",
+	{Code: meeting.Invalid, What: "roles"}:        "roles_conflict",
 }

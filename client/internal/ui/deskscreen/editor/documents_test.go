@@ -129,6 +129,11 @@ func TestDropFiles(t *testing.T) {
 		b.UI.DropFiles(uris)
 		b.AssertCalls()
 	})
+	suite.Run(t, desktest.EmptyMeetingView(), func(b harness) {
+		if b.UI.DropFiles(uris[:1]); !b.ShowsText(i18n.T("desk.drop_needs_item")) {
+			t.Error("the drop is ignored silently")
+		}
+	})
 }
 
 // After the meeting has closed, the user can still add and remove signed scans and notices. Documents that were added

@@ -202,10 +202,16 @@ func guessNextTitleAndStart(title string, starts, now time.Time) (string, time.T
 	if isMonthly {
 		title = monthPattern().ReplaceAllStringFunc(title, func(s string) string {
 			m := monthPattern().FindStringSubmatch(s)
-			if m[4] != "" {
-				m[4] = strconv.Itoa(next.Year())
+			month, _ := strconv.Atoi(m[2])
+			year, _ := strconv.Atoi(m[4])
+			if month > 12 { // "9 tháng 2026"
+				return s
 			}
-			if m[2] = strconv.Itoa(int(next.Month())); next.Month() <= time.February { // Decree 30/2020, appendix I
+			moved := time.Date(year+next.Year()-starts.Year(), time.Month(month)+next.Month()-starts.Month(), 1, 0, 0, 0, 0, time.UTC)
+			if m[4] != "" {
+				m[4] = strconv.Itoa(moved.Year())
+			}
+			if m[2] = strconv.Itoa(int(moved.Month())); moved.Month() <= time.February { // Decree 30/2020, appendix I
 				m[2] = "0" + m[2]
 			}
 			return m[1] + m[2] + m[3] + m[4]

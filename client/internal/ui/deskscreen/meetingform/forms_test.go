@@ -47,6 +47,7 @@ func TestGuessNextTitleAndStart(t *testing.T) {
 		want         string
 		wantedStarts time.Time
 	}{
+		{"two months", "Phiên họp tháng 11, nhiệm vụ tháng 12/2026", at(2026, 11, 23), at(2026, 11, 25), "Phiên họp tháng 12, nhiệm vụ tháng 01/2027", at(2026, 12, 28)},
 		{"a month on, the fourth Monday", "Phiên họp thường kỳ tháng 11", at(2026, 11, 23), at(2026, 11, 25), "Phiên họp thường kỳ tháng 12", at(2026, 12, 28)},
 		{"over the new year", "Phiên họp tháng 12/2026", at(2026, 12, 8), at(2026, 12, 9), "Phiên họp tháng 01/2027", at(2027, 1, 12)},
 		{"a fifth Monday", "Phiên họp tháng 11 năm 2026", at(2026, 11, 30), at(2026, 12, 1), "Phiên họp tháng 12 năm 2026", at(2026, 12, 28)},

@@ -84,7 +84,11 @@ func (pp *Pages) setRoles(people []admin.ParticipantRow, preset rolePreset) {
 		people = slices.DeleteFunc(people, func(p admin.ParticipantRow) bool { return p.HasRole(meeting.Secretary) || p.HasRole(meeting.Projector) })
 	}
 	pp.meeting.ShowCommandResult(meetingedit.DoEach(pp.meeting, people, "desk.did_roles", func(p admin.ParticipantRow) error {
-		return pp.newEditTracker(p).Save(preset.applyTo(p.Participant))
+		next := preset.applyTo(p.Participant)
+		if next.HasRole(meeting.Secretary) && pp.meeting.View.Form.Body != "" { // a body's member who takes the minutes still votes
+			next.Member, next.Chairman = p.Member, p.Chairman
+		}
+		return pp.newEditTracker(p).Save(next)
 	}))
 }
 

@@ -156,3 +156,14 @@ func TestSavedGroups(t *testing.T) {
 		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "anh", Member: true}}, "DELETE /v1/groups/g", "save group Thường trực: [minh ha]")
 	})
 }
+
+func TestMemberOfABodyWhoBecomesSecretaryStillVotes(t *testing.T) {
+	v := desktest.DraftMeetingView()
+	v.Form.Body = "committee"
+	suite.Run(t, v, func(b harness) {
+		b.UI.openList()
+		b.PressCell("Trần Anh Tuấn", 2)
+		b.PickOption(i18n.T("role.secretary"))
+		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Secretary}, Member: true}})
+	})
+}

@@ -74,10 +74,10 @@ func TestRefusedParticipantRemovalKeepsForm(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.openList()
 		b.TapCard("Đỗ Thị Lan")
-		b.Fake.ErrToReturn = device.NewError("in_use")
+		b.Fake.ErrToReturn = &meeting.Refusal{Code: meeting.InUse, What: "last secretary"}
 		b.PressButton(i18n.T("desk.remove_participant"))
 		b.PressButton(i18n.T("common.remove"))
-		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("in_use")) {
+		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("needs_secretary")) {
 			t.Error("the refusal is not shown")
 		}
 	})

@@ -52,6 +52,7 @@ func TestParseTable(t *testing.T) {
 	}
 	known := []device.PersonRow{{ID: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Precedence: 20}, {Name: "Màn hình", IsProjector: true, Precedence: 900}}
 	for pasted, want := range map[string]string{
+		"TT\tHọ tên\tChức vụ\tĐơn vị\tEmail\r\n1\tVũ An\tPhó Bí thư,\r\nChủ tịch UBND\tUBND xã\tan@xa.vn\r\n": "Vũ An|Phó Bí thư, Chủ tịch UBND|UBND xã|1|",
 		"":          "",
 		sampleTable: "Vũ Thị Mai|Trưởng phòng|Sở Y tế|1|; Lê Thu Hà|Giám đốc|Sở Tài chính|2|known; Đặng Văn Ước|Chuyên viên chính||3|",
 		"Vũ Mai\tTrưởng phòng\tSở Y tế\t7\r\nAn\r\n": "Vũ Mai|Trưởng phòng|Sở Y tế|7|; An|||40|",
@@ -130,7 +131,7 @@ func TestImportPeopleFromPastedTable(t *testing.T) {
 			t.Error("the known person is not marked")
 		}
 		b.PressButton(i18n.N("desk.paste_add", 2))
-		b.AssertCalls("add person Vũ Thị Mai|Trưởng phòng|Sở Y tế|1|false|person PIN 6 digits")
+		b.AssertCalls("add person Vũ Thị Mai|Trưởng phòng|Sở Y tế|70|false|person PIN 6 digits")
 		b.Host.Stack.HandleEscape() // ignored while a request is pending
 		b.Fake.PendingCallbacks[0](nil)
 		b.Fake.PendingCallbacks[1](device.NewError("network"))

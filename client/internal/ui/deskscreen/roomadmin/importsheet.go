@@ -74,7 +74,7 @@ func readSheet(pasted string) (s sheet) {
 	s.rows = splitCells(pasted)
 	for i, row := range s.rows[:min(len(s.rows), maxTitleRows)] {
 		if s.columns, s.hasHeader = parseHeader(row); s.hasHeader {
-			s.rows = s.rows[i+1:]
+			s.rows = joinBrokenRows(s.rows[i+1:], len(row))
 			break
 		}
 	}
@@ -295,4 +295,19 @@ func cellAt(row []string, n int) string {
 		return ""
 	}
 	return strings.Join(strings.Fields(row[n]), " ")
+}
+
+// joinBrokenRows rejoins a numbered row with a cell of several paragraphs, which Word does not quote.
+func joinBrokenRows(rows [][]string, width int) (out [][]string) {
+	for _, row := range rows {
+		n := len(out) - 1
+		if n >= 0 && len(row) > 1 && len(out[n])+len(row)-1 == width && parseOrder(cellAt(out[n], 0)) > 0 &&
+			parseOrder(row[0]) == 0 && !groupPattern.MatchString(row[0]+" ") {
+			out[n][len(out[n])-1] += " " + row[0]
+			out[n] = append(out[n], row[1:]...)
+			continue
+		}
+		out = append(out, row)
+	}
+	return out
 }

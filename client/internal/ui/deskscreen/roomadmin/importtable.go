@@ -49,6 +49,7 @@ func parseTable(pasted string, room admin.PeopleView, choices map[string]roster.
 	}
 	matcher := rowMatcher{room.Matcher(), room, choices, map[string]org.Unit{}, map[roster.PersonID]bool{}, map[roster.PersonID]string{}}
 	sheet, accepted, group := readSheet(pasted), 0, ""
+	sheet.isOrdered = sheet.isOrdered && !sheet.isFurtherList(room)
 	isMerged, above := sheet.hasMergedUnits(), ""
 	for _, row := range sheet.rows {
 		x := sheet.parseRow(row)
@@ -77,6 +78,18 @@ func parseTable(pasted string, room admin.PeopleView, choices map[string]roster.
 		out = append(out, x)
 	}
 	return out
+}
+
+// isFurtherList reports whether the table gives number 1 to another person than the roster does. Its people then rank
+// after the roster's.
+func (s sheet) isFurtherList(room admin.PeopleView) bool {
+	first := slices.IndexFunc(s.rows, func(row []string) bool { return s.parseRow(row).person.Order == 1 })
+	for _, p := range room.People {
+		if first >= 0 && p.Precedence == 1 && roster.PersonKey(p.Name) != roster.PersonKey(s.parseRow(s.rows[first]).person.Name) {
+			return true
+		}
+	}
+	return false
 }
 
 // namesake is the choice that a row names none of its candidates. It is not a valid ID.
