@@ -53,6 +53,7 @@ type dossierEntry struct {
 	hasRules   bool                    // its document was confidential when the export listed it
 	isIncoming bool                    // it is a document of an item
 	issued     meeting.OfficialVersion // zero unless the room has issued it
+	fullNumber string                  // as the secretary typed it
 	generated  decree30.Document
 }
 
@@ -114,7 +115,7 @@ func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, da
 func (e *dossierEntry) indexRow(zone *time.Location) []string {
 	number, date, subject := e.Number, "", e.Subject
 	if e.Symbol != "" {
-		number += "/" + e.Symbol
+		number = cmp.Or(e.fullNumber, number+"/"+e.Symbol)
 		subject = strings.Replace(subject, " số "+number+":", ":", 1) // the number has its own column
 	}
 	if !e.Date.IsZero() {

@@ -119,6 +119,7 @@ func (j *Job) addConfirmedFacts(e *dossierEntry) {
 				}
 				e.Subject = subject
 			}
+			e.fullNumber = number
 			e.Number, e.Symbol = splitNumber(number)
 			e.Date = official.Number{Date: d.Date}.Day()
 		}

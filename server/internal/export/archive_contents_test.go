@@ -2,8 +2,10 @@ package export
 
 import (
 	"testing"
+	"time"
 
 	"phonghop/server/internal/document"
+	"phonghop/shared/protocol"
 )
 
 func TestBlankPageOfATypedDocumentIsNoScan(t *testing.T) { // [X5]
@@ -13,5 +15,15 @@ func TestBlankPageOfATypedDocumentIsNoScan(t *testing.T) { // [X5]
 	}
 	if p.IsRunning = true; !needsSearchableCopy(p, 4) {
 		t.Error("an annex that is still being recognised gets no warning")
+	}
+}
+
+func TestIndexKeepsAPartyNumber(t *testing.T) {
+	var j Job
+	j.ExportRequest.Documents = []protocol.DossierDocument{{Hash: "h", Number: "12-NQ/ĐU"}}
+	e := dossierEntry{hash: "h"}
+	j.addConfirmedFacts(&e)
+	if got := e.indexRow(time.UTC)[0]; got != "12-NQ/ĐU" {
+		t.Error(got)
 	}
 }

@@ -33,7 +33,7 @@ func (t *tab) openArchiveForm() {
 func (t *tab) showArchiveForm(contents protocol.ArchiveContents) {
 	f, last := form.New(t.Shell.ScreenHost(), "archive", t.request.Meeting), t.Exports.LastDossier()
 	office := f.AddInput(i18n.T("export.office"), "", last.Office, true, protocol.MaxDossierCode)
-	number := f.AddInput(i18n.T("export.number"), "", t.archive.Number, true, protocol.MaxDossierCode)
+	number := f.AddInput(i18n.T("export.number"), "", cmp.Or(t.request.Dossier.Number, t.archive.Number), true, protocol.MaxDossierCode)
 	office.Field.SetHelp(i18n.T("common.example", "H26.12.34"))
 	number.Field.SetHelp(i18n.T("common.example", "07.VP"))
 	labels := []string{i18n.T("export.permanent")}
@@ -48,6 +48,14 @@ func (t *tab) showArchiveForm(contents protocol.ArchiveContents) {
 	objects = append(objects, widget.NewText(i18n.T("export.ask_clerk"), widget.StyleSecondary), office.Field, number.Field, retention)
 	if t.model.HasRestricted {
 		objects = append(objects, checkbox("export.restricted", &t.request.Restricted))
+	}
+	for i, d := range contents.Documents {
+		for _, typed := range t.request.Documents { // the server keeps them only after a finished export
+			if typed.Hash == d.Hash {
+				typed.Title, typed.Version = d.Title, d.Version
+				contents.Documents[i] = typed
+			}
+		}
 	}
 	fields, confirmed := addDocumentFields(f, contents.Documents)
 	f.Save = func() error {

@@ -200,3 +200,16 @@ func TestArchiveFormSendsTheFactsAsCorrected(t *testing.T) { // [X11]
 		t.Errorf("got %+v", got)
 	}
 }
+
+func TestArchiveFormKeepsItsInputAfterAnUnfinishedExport(t *testing.T) {
+	s := screentest.New(t, withDueMinutes(), screentest.DeskOptions(), screentest.DeskSize)
+	openArchiveForm(s)
+	screentest.FindAll[*input.TextField](s)[2].SetText("99/BC-VP")
+	s.Tap(i18n.T("export.save_archive"))
+	s.RunQueuedWork()
+	s.Tap(i18n.T("export.step_archive"))
+	s.RunQueuedWork()
+	if got := screentest.FindAll[*input.TextField](s)[2].Text(); got != "99/BC-VP" {
+		t.Errorf("got %q", got)
+	}
+}
