@@ -132,6 +132,8 @@ func (inv Invitation) announceChanges(held Revision, changes []string) (subject 
 	}
 	if !held.Starts.IsZero() && !held.Starts.Equal(inv.Revision.Starts) {
 		lines = append(lines, formatDateTime("Cuộc họp không diễn ra lúc ", inv.Data, held.Starts)+" như đã mời. Đề nghị đại biểu xác nhận lại việc dự họp theo thời gian mới.")
+	} else if held.Starts.Equal(inv.Revision.Starts) && !held.Ends.Equal(inv.Revision.Ends) && !inv.Revision.Ends.IsZero() {
+		lines = append(lines, formatDateTime("Cuộc họp dự kiến kết thúc lúc ", inv.Data, inv.Revision.Ends)+".")
 	}
 	return "Thay đổi " + what + ": " + title, lines
 }
@@ -176,6 +178,9 @@ func (e Revision) withFallbackIfUnscheduled(other Revision) Revision {
 func (inv Invitation) detailLines() (out []string) {
 	s := inv.Data
 	if at := formatDateTime("", s, s.Meeting.Starts); at != "" {
+		if from, to := s.Meeting.Starts.In(s.Zone), s.Meeting.Ends.In(s.Zone); to.After(from) && datefmt.Date(to) != datefmt.Date(from) {
+			at = "từ " + at + formatDateTime(" đến ", s, to)
+		}
 		out = append(out, "Thời gian: "+at)
 	}
 	if s.Meeting.Place != "" {

@@ -281,3 +281,11 @@ func TestNoCalendarEntryWithoutStartTime(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestShortTextNamesTheLastDay(t *testing.T) {
+	m := sampleMeeting()
+	m.Ends = m.Ends.AddDate(0, 0, 1)
+	if got := newInvitation(m, Revision{}).TextForSMSOrChat(); !strings.Contains(got, "ngày 25 tháng 11") {
+		t.Error(got)
+	}
+}
