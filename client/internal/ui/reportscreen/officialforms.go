@@ -175,7 +175,8 @@ func (v *document) openDeadlineForm() {
 		clock.SetText(form.FormatTimeOfDay(m.CommentsUntil))
 	}
 	f := &stepForm{title: i18n.T("issuing.request_comments"), help: i18n.T("issuing.deadline_help"), submitLabel: i18n.T("common.send"), fields: []*input.TextField{date, clock}}
-	if m.State != official.Submitted {
+	isSubmitted := m.State == official.Submitted && !m.NeedsResubmission()
+	if !isSubmitted {
 		f.submitLabel = i18n.T("issuing.submit_and_request")
 	}
 	f.send = func(done func(error)) bool {
@@ -184,7 +185,7 @@ func (v *document) openDeadlineForm() {
 		switch {
 		case !require(isDate, date, i18n.T("desk.date_bad")), !require(isTime, clock, i18n.T("desk.time_bad")):
 			return false
-		case m.State == official.Submitted:
+		case isSubmitted:
 			done(v.Official.RequestComments(m.Target, day.AtMinuteOfDay(minutes)))
 		default:
 			v.Official.Submit(m.Target, day.AtMinuteOfDay(minutes), done)

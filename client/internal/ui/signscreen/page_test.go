@@ -236,3 +236,20 @@ func TestSigningOnPaperClosesThePage(t *testing.T) {
 		t.Errorf("the page stays: %t; on paper: %t", stays, isOnPaper)
 	}
 }
+
+type councilSigning struct{ SigningService }
+
+func (councilSigning) IsOtherUnitsSeal(c signing.Certificate, _ signing.Document) bool {
+	return c.Fingerprint == officeCertificate.Fingerprint
+}
+
+func TestAnotherUnitsSealImageIsNotReused(t *testing.T) {
+	last := signing.Choice{Method: signing.Token, Certificate: officeCertificate, Image: signtest.SignatureImage()}
+	council := signing.Certificate{Fingerprint: "council", Subject: "HĐND xã Tân Minh", NotAfter: expiry}
+	s := screentest.New(t, desktop(last, council)(), screentest.VietnameseOptions(1), desktopSize)
+	screentest.ScreensOf[*Area](s).Signing = councilSigning{s.Fake}
+	openAs(official.Seal)(s)
+	s.Fake.RecordedCommands = nil
+	enterSecret(s, "1")
+	s.ExpectCommands(`sign abc as seal with token council, secret "1", image false`)
+}
