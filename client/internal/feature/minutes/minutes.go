@@ -34,9 +34,9 @@ type NoteRow struct {
 
 // ItemForNotes is an agenda item that notes can be taken on.
 type ItemForNotes struct {
-	ID            meeting.ItemID
-	Number, Title string
-	Running       bool
+	ID                  meeting.ItemID
+	Number, Title       string
+	Running, Restricted bool
 }
 
 // View is the view model of a meeting's notes and of the note being written.
@@ -143,7 +143,8 @@ func (c meetingContext) itemForNextNote(itemID meeting.ItemID) meeting.ItemID {
 }
 
 func (c meetingContext) noteTarget(id meeting.ItemID, numbers map[meeting.ItemID]string) ItemForNotes {
-	return ItemForNotes{ID: id, Number: numbers[id], Title: c.State.ItemDetails(id).Title, Running: id != "" && id == c.State.Current}
+	return ItemForNotes{ID: id, Number: numbers[id], Title: c.State.ItemDetails(id).Title, Running: id != "" && id == c.State.Current,
+		Restricted: c.State.Items[id].Restricted}
 }
 
 // newestNoteRows returns the newest notes of one item, or of all visible items if itemID is "".

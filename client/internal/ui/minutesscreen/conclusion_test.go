@@ -53,6 +53,9 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	if got := page.Field.Text(); got != want {
 		t.Fatalf("text after a restart = %q", got)
 	}
+	if !s.ShowsText(i18n.T("conclusion.newer", "Vũ Thu Hà", datefmt.Time(screentest.SampleMeetingTime.Local()))) {
+		t.Error("the restored draft would replace a newer text without a warning")
+	}
 	f.CommandErr = device.NewError("storage_full")
 	s.Tap(i18n.T("conclusion.record"))
 	if s.TopView() != shell.View(page) || len(f.TextsByName) == 0 {

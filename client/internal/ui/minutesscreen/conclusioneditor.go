@@ -64,7 +64,7 @@ func (v *conclusionForm) refresh(notes []minutes.NoteRow) {
 	v.conclusionView = v.Conclusions.Conclusion(v.meetingID, v.item)
 	conclusion := v.conclusionView.Item.Conclusion
 	changed := v.conflictBanner.RebuildIfChanged(conclusion, func() fyne.CanvasObject {
-		if conclusion.Revision <= v.original.Revision {
+		if conclusion.Revision <= v.original.Revision && (conclusion.Text == "" || !v.Draft.IsOutdated()) {
 			return nil
 		}
 		return widget.NewBanner(widget.BannerNotice, i18n.T("conclusion.newer", conclusion.AuthorName, datefmt.Time(conclusion.At.Local())), "", nil)

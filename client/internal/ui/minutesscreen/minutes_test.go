@@ -214,3 +214,16 @@ func TestSecretarySeesTheQuestionThatIsBeingAnswered(t *testing.T) {
 		t.Error("the question is not shown")
 	}
 }
+
+func TestTypedNoteMovesToTheChosenItem(t *testing.T) {
+	for _, isRestricted := range []bool{false, true} {
+		f := fakeSitting()
+		f.MinutesView.Target.Restricted = isRestricted
+		s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
+		openTab(s).newNoteField.SetText("Bổ sung")
+		screentest.FindAll[*dropdown.DropDown](s)[0].OnSelected(1)
+		if slices.Contains(f.RecordedCommands, `writing "i1" Bổ sung`) == isRestricted {
+			t.Errorf("restricted: %v, commands: %q", isRestricted, f.RecordedCommands)
+		}
+	}
+}

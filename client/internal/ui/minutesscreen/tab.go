@@ -133,6 +133,12 @@ func (v *tab) refreshItemPicker() {
 	v.itemPicker.RebuildIfChanged([]any{options, ids, v.selectedItem}, func() fyne.CanvasObject {
 		return dropdown.New("", options, slices.Index(ids, v.selectedItem), func(i int) {
 			v.selectedItem, v.maxListedNotes, v.conclusion = ids[i], notesPageSize, nil // its draft is kept
+
+			// A note that is being typed moves to the chosen item, but never out of a restricted one.
+			if from, text := v.notesView.Target, v.newNoteField.Text(); text != "" && ids[i] != "" && ids[i] != from.ID && !from.Restricted {
+				v.Minutes.UpdateNoteDraft(v.meetingID, ids[i], "")
+				v.Minutes.UpdateNoteDraft(v.meetingID, ids[i], text)
+			}
 			v.Shell.Refresh()
 		})
 	})

@@ -20,6 +20,7 @@ type Draft struct {
 	fields        []*input.TextField
 	initialTexts  []string
 	prefilledText string
+	baseText      string // the prefilled text when the user began typing
 	closed        bool
 }
 
@@ -27,6 +28,7 @@ type Draft struct {
 type draftField struct {
 	OriginalText string `json:"original_text,omitempty"`
 	Text         string `json:"text,omitempty"`
+	BaseText     string `json:"base_text,omitempty"`
 }
 
 // NewDraft starts saving the text of the fields in store, under the given name. It also restores a draft that was saved
@@ -43,6 +45,7 @@ func NewDraft(store DraftStore, name string, fields ...*input.TextField) *Draft 
 	for i, was := range saved {
 		if was.OriginalText == t.initialTexts[i] {
 			fields[i].SetText(was.Text)
+			t.baseText = was.BaseText
 		}
 	}
 	for _, f := range fields {
@@ -67,9 +70,13 @@ func (t *Draft) Prefill(text string) {
 	if f := t.fields[0]; f.Text() != "" {
 		f.SetTextAndMoveToEnd(f.Text())
 	} else {
+		t.baseText = text
 		f.SetTextAndMoveToEnd(text)
 	}
 }
+
+// IsOutdated reports whether the restored draft began from another text than the prefilled one.
+func (t *Draft) IsOutdated() bool { return t.baseText != t.prefilledText }
 
 func (t *Draft) save() {
 	if t.closed {
@@ -77,7 +84,7 @@ func (t *Draft) save() {
 	}
 	changed, now := false, make([]draftField, len(t.fields))
 	for i, f := range t.fields {
-		now[i] = draftField{t.initialTexts[i], f.Text()}
+		now[i] = draftField{t.initialTexts[i], f.Text(), t.baseText}
 		changed = changed || now[i].OriginalText != now[i].Text && now[i].Text != t.prefilledText
 	}
 	text := ""
