@@ -4,6 +4,7 @@ package agenda
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/agenda/agendatest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
 	"phonghop/shared/protocol"
 	"phonghop/shared/replica"
 )
@@ -101,5 +103,18 @@ func TestReplyAndCheckInAreUnsentOnlyWhileDelayed(t *testing.T) {
 	v := m.OfflineView("van", meeting.GiveRSVP{Person: "tuong", Reply: meeting.Coming})
 	if NewMeetingView(v, "m", agendatest.CommandTime).Invitation.IsUnsent {
 		t.Error("a reply for somebody else counts as the secretary's own")
+	}
+}
+
+func TestNewVersionStaysReadAfterALookAtTheOldOne(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 5)
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("van", meeting.ReplaceDocument{Item: "1", Document: "doc", Hash: strings.Repeat("b", 64), Name: "b.pdf", Pages: 5, Bytes: 1})
+	v := m.View("ngan")
+	v.Notes = map[string]notes.State{"m": notes.Apply(notes.State{}, notes.Event{Layer: meeting.LayerID{Item: "1", Document: "doc"},
+		At: m.Now, Body: notes.PositionSaved{Version: 1, Page: 2, OtherVersions: [2]int{2}}})}
+	if NewMeetingContext(v, "m", m.Now).BuildDocumentRow("1", m.State.Contents["1"].Documents[0]).HasUnreadVersion() {
+		t.Error("version 2 is unread again")
 	}
 }

@@ -132,7 +132,7 @@ func (c MeetingContext) BuildDocumentRow(item meeting.ItemID, d meeting.Document
 	row.UploadedAt, row.AddedAfterClose, row.IsErased = v.At, d.AddedAfterClose, c.View.Roster.ErasedFiles[v.Hash]
 	row.Handling, row.BlockedCode = d.Handling, c.View.BlockedCode(c.ID, item, d.Handling)
 	if p, ok := c.View.Notes[c.ID].ReadingPosition(meeting.LayerID{Item: item, Document: d.ID}); ok {
-		row.LastReadPage, row.LastReadVersion = p.Page, p.Version
+		row.LastReadPage, row.LastReadVersion = p.Page, max(p.Version, p.OtherVersions[0])
 	}
 	if pos := PresentedPosition(c.State); pos.Item == item && pos.Place.Document == d.ID {
 		row.PresentedPage = pos.Place.Page
@@ -157,7 +157,9 @@ func (c MeetingContext) buildItemRowWithNumber(id meeting.ItemID, number string)
 	row.ExceedsPlannedTime = row.PlannedTime > 0 && row.UsedTime > row.PlannedTime
 	row.AddedAfterInvitation, row.NotYetSeenByUser = !i.AddedAt.IsZero(), i.AddedAt.After(c.lastViewedAt()) && !c.lastViewedAt().IsZero()
 	content := c.State.Contents[id]
-	row.ReasonPostponedOrWithdrawn = content.Reason
+	if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
+		row.ReasonPostponedOrWithdrawn = content.Reason
+	}
 	for _, d := range content.Documents {
 		row.Documents = append(row.Documents, c.BuildDocumentRow(id, d))
 	}

@@ -22,8 +22,8 @@ type DocumentRow struct {
 	Progress  session.DownloadProgress
 	// PresentedPage is the presenter's page in this document, or 0 if it is not being presented.
 	PresentedPage int
-	// LastReadPage is the last page of LastReadVersion that the user read on any device, or 0 if they never opened the
-	// document.
+	// LastReadPage is the page that the user last read on any device, and LastReadVersion the highest version that they
+	// opened. Both are 0 if they never opened the document.
 	LastReadPage, LastReadVersion int
 	// UploadedAt is when the latest version was added.
 	UploadedAt      time.Time

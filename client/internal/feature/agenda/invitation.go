@@ -31,8 +31,8 @@ func (svc *Service) AnswerInvitation(meetingID string, answer meeting.GiveRSVP) 
 func (c MeetingContext) invitation() InvitationStatus {
 	out := InvitationStatus{CanAnswer: c.State.MayRSVP(c.Me), Answer: c.State.InvitationAnswerOf(c.Me)}
 	out.CanAnswer = out.CanAnswer && c.State.Attendance.LatestEntry(c.Me).As != attendance.Present && !c.State.IsPostponed()
-	if IsSittingInProgress(c.State.Phase) && !c.State.Attendance.ArrivalTime(c.Me).IsZero() {
-		out.CanAnswer = false // the user came and has left
+	if IsSittingInProgress(c.State.Phase) && c.State.Attendance.LatestEntry(c.Me).As == attendance.Left {
+		out.CanAnswer = false
 	}
 	if c.State.Phase == meeting.Adjourned && (c.State.Starts.Before(c.Now) || c.State.Rescheduled.At.IsZero()) && out.Answer.Reply == "" {
 		out.CanAnswer = false // the invitation was for the sitting that has ended

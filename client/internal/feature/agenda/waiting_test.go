@@ -80,3 +80,13 @@ func TestOtherMeetingsDoNotInterruptASitting(t *testing.T) {
 		}
 	}
 }
+
+func TestReasonEndsWithThePostponement(t *testing.T) {
+	m := newSitting(t)
+	for _, c := range []meeting.SetItemState{{Item: "1", To: meeting.Postponed, Reason: "chờ hồ sơ"}, {Item: "1", To: meeting.Running}} {
+		m.MustExecute("tuong", c)
+		if got := NewMeetingContext(m.View("ngan"), "m", m.Now).BuildItemRow("1").ReasonPostponedOrWithdrawn; got != c.Reason {
+			t.Errorf("%s: the reason is %q", c.To, got)
+		}
+	}
+}

@@ -41,8 +41,8 @@ func (a *Area) OpenDocument(meetingID string, d agenda.DocumentRow) {
 	}
 	r, ok := a.Shell.TopView().(*Page)
 	switch {
-	case !d.HasUnreadVersion():
-	case ok && r.hasVersions() && !r.readerView.HasNewerVersion && !d.Handling.IsConfidential() && !r.IsConsole():
+	case !d.HasUnreadVersion(), ok && r.readerView.HasNewerVersion: // the presenter may still show the old one
+	case ok && r.hasVersions() && !d.Handling.IsConfidential() && !r.IsConsole():
 		r.openChanges()
 	default:
 		a.Shell.ShowToast(i18n.T("reading_list.opened_new", d.LastReadPage))

@@ -244,3 +244,13 @@ func TestUnreadVersionOpensWithItsChanges(t *testing.T) {
 		t.Error("the list of changes is not open")
 	}
 }
+
+func TestPresentedOldVersionIsNotCalledNew(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.Fake.ReaderView.HasNewerVersion = true
+	d := s.Fake.ReaderView.Document
+	d.Version, d.LastReadVersion, d.LastReadPage, d.PresentedPage = 2, 1, 2, 6
+	if screensUnderTest(s).OpenDocument("m", d); s.ShowsText(i18n.T("reading_list.opened_new", 2)) {
+		t.Error("the old version is announced as the new one")
+	}
+}
