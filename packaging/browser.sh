@@ -20,11 +20,16 @@ cold='client/internal/ui/...screen... client/internal/ui/...form client/internal
     shared/domain/official shared/domain/org shared/domain/poll shared/domain/roster shared/domain/secretariat shared/domain/task
     client/internal/ui/docsearch client/internal/ui/filecomments client/internal/ui/scriptview client/internal/ui/waitingbar
     client/internal/ui/kit/table client/internal/ui/kit/input client/internal/ui/kit/pane client/internal/core/cache client/internal/core/session
-    shared/discovery shared/notesummary shared/domain/floor shared/domain/seating shared/domain/workday'
+    shared/discovery shared/notesummary shared/domain/floor shared/domain/seating shared/domain/workday
+    shared/domain/security shared/letterhead shared/ballot client/internal/platform/sign... client/internal/platform/httpmsg
+    client/internal/ui/kit/navigation client/internal/ui/kit/bar client/internal/ui/kit/excerpt client/internal/ui/kit/ballotbutton'
+cold_libraries='github.com/BurntSushi/... github.com/hack-pad/... rsc.io/qr/... archive/zip encoding/asn1 regexp/syntax
+    fyne.io/fyne/v2/app fyne.io/fyne/v2/internal/repository'
 # no_animations stops Fyne's text cursor, which an HTML input covers. Its blinking repaints the window a dozen times a second.
 build() {
     set -- -o "$work/$1" -tags "no_emoji,no_metadata,no_animations$2"
     for pattern in $cold; do set -- "$@" -gcflags "phonghop/$pattern=-l -dwarf=false"; done
+    for pattern in $cold_libraries; do set -- "$@" -gcflags "$pattern=-l -dwarf=false"; done
     GOOS=js GOARCH=wasm $go build "$@" -ldflags "-s -w -X main.version=$version" ./client
 }
 build phonghop.wasm ,no_desk
