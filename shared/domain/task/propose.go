@@ -54,7 +54,8 @@ func ProposeFromConclusion(conclusion string, people []roster.Person, today stri
 }
 
 // deadlineClause matches a clause that may give the deadline of the task before it.
-var deadlineClause = regexp.MustCompile(`(?i)^(hoàn thành|thời hạn|thời gian|hạn|báo cáo|trình)[ :]`)
+var deadlineClause = regexp.MustCompile(`(?i)^((hoàn thành|thời hạn|báo cáo|trình)[ :]|` +
+	`(thời gian|hạn)(:| (hoàn thành|thực hiện|chót|cuối|nộp|báo cáo|trước|đến|ngày|\d)))`)
 
 // listNumber matches the "3." or "b)" before an entry of a list.
 var listNumber = regexp.MustCompile(`^(\d{1,2}(\.\d{1,2})*|[a-zđ])[.)] +`)

@@ -49,6 +49,7 @@ func TestPropose(t *testing.T) {
 		"Giao Sở Xây dựng rà soát hạng mục khởi công tháng 9":                                 "xd []",
 		"Giao ông Lê Văn Bình và bà Phạm Thị Chi lập dự toán":                                 "tc [xd]",
 		"Giao Sở Tài chính lập dự toán\nBáo cáo quy hoạch: giao Sở Xây dựng xong trước 15/12": "tc []; xd [] 2026-12-15",
+		"Giao Sở Xây dựng sửa đường. Hạn chế xe tải trong tháng 12":                           "xd []",
 		"Giao Sở Tài chính trình UBND. Giao Sở Xây dựng thẩm định.":                           "tc []; xd []",
 		"Giao Sở Tài chính lập dự toán; hoàn thành trước ngày 15/12/2026.":                    "tc [] 2026-12-15",
 		"Giao Sở Tài chính báo cáo trước ngày 20 tháng 11":                                    "tc []",

@@ -105,3 +105,17 @@ func (t Task) ReportedDoneAt() time.Time {
 	}
 	return t.Result.At
 }
+
+// LastReturn returns the step in which the assigner sent the result back, if the task is still being reworked by the same
+// assignee.
+func (t Task) LastReturn() (HistoryStep, bool) {
+	for _, s := range slices.Backward(t.Steps) {
+		switch s.Kind {
+		case Returned{}.Kind():
+			return s, t.State == Accepted
+		case Reassigned{}.Kind():
+			return HistoryStep{}, false
+		}
+	}
+	return HistoryStep{}, false
+}

@@ -41,6 +41,9 @@ func TestReturnedReportDoesNotDateTheCompletion(t *testing.T) {
 	w.mustDo(t, leadAssignee, task.Submit{Ref: taskRef, Message: newMessage("h1", "Xong")})
 	w.now = parseTime("2026-11-25 09:00")
 	w.mustDo(t, chair, task.Return{Ref: taskRef, Result: "h1", Text: "Làm lại"})
+	if step, ok := w.task(t, "t1").LastReturn(); !ok || step.Text != "Làm lại" {
+		t.Errorf("the last return is %+v, %v", step, ok)
+	}
 	w.now = parseTime("2026-12-28 09:00")
 	w.mustDo(t, chair, task.Confirm{Ref: taskRef})
 	if got := task.ComputeStats([]task.Task{w.task(t, "t1")}, nil, w.now); got[0].CompletedLateCount != 1 {

@@ -39,6 +39,7 @@ const (
 	SubmitDocuments
 	AcceptTask
 	ReportOnTask
+	ReworkTask
 	ConfirmTask
 	DecideOnTask // a question, a request, or a person who has left
 	SubmitOfficial
@@ -200,6 +201,8 @@ func taskRow(t *tasks.TaskRow) Row {
 	row := Row{Kind: DecideOnTask, Source: t.Assignee.Name, Due: endOfDay(t.Due), IsLate: t.Overdue, IsNew: t.HasUnseenChange, Task: t.ID}
 	row.Title, _, _ = strings.Cut(t.Description, "\n")
 	switch {
+	case wasJustReturned(t):
+		row.Kind, row.Source = ReworkTask, t.Assigner.Name
 	case !t.NeedsAction:
 		row.Kind, row.Source = ReportOnTask, t.Assigner.Name
 	case t.IsAssignee && t.State == task.Open:

@@ -44,7 +44,7 @@ func TestWhatIsNotForTheUserHasNoRow(t *testing.T) {
 
 func TestReturnedTaskWaitsForItsAssignee(t *testing.T) {
 	row := tasks.TaskRow{IsAssignee: true, Task: task.Task{State: task.Accepted, Steps: []task.HistoryStep{{Kind: task.Returned{}.Kind()}}}}
-	if rows := Build(Sources{Tasks: tasks.Board{AssignedToUser: []tasks.TaskRow{row}}}); len(rows) != 1 {
+	if rows := Build(Sources{Tasks: tasks.Board{AssignedToUser: []tasks.TaskRow{row}}}); len(rows) != 1 || rows[0].Kind != ReworkTask {
 		t.Errorf("rows: %+v", rows)
 	}
 }

@@ -67,6 +67,13 @@ func TestUnreadTasks(t *testing.T) {
 		}
 		d.Wait()
 	}
+	a = New(d, nil)
+	if a.Board(); len(a.RemovedTasks()) != 1 {
+		t.Error("the removed task is not kept until it is dismissed")
+	}
+	if a.DismissRemovedTask("soon"); len(a.RemovedTasks()) != 0 {
+		t.Error("the dismissed task is still listed")
+	}
 }
 
 func TestAssignedTasksByUnit(t *testing.T) {

@@ -39,6 +39,8 @@ type savedReadState struct {
 	Tasks               map[task.ID]time.Time `json:"tasks,omitempty"`
 	// Unfinished has the descriptions of the unfinished tasks that the user led or helped with at the last check for alerts.
 	Unfinished map[task.ID]string `json:"unfinished,omitempty"`
+	// Removed has the descriptions of those that have left the list since, until the user dismisses them.
+	Removed map[task.ID]string `json:"removed,omitempty"`
 }
 
 // newSeenPredicate returns a function that reports whether the user has seen a task's current state. On a new device,
@@ -133,7 +135,9 @@ func (svc *Service) TakeTaskAlerts() (alerts Alerts) {
 	for _, x := range svc.seenTasks.takeTasksNeedingAlert(s) {
 		alerts.ChangedTasks = append(alerts.ChangedTasks, s.buildRow(x))
 	}
-	alerts.RemovedTasks = svc.seenTasks.takeRemovedTasks(s.view)
+	if alerts.RemovedTasks = svc.seenTasks.takeRemovedTasks(s.view); len(alerts.RemovedTasks) > 0 {
+		svc.device.MarkChanged()
+	}
 	if alerts.Reminders = svc.Reminders(); len(alerts.Reminders) > 0 {
 		svc.MarkRemindersShown()
 	}
@@ -162,7 +166,7 @@ func (m *seenTaskTracker) takeTasksNeedingAlert(s taskRowContext) (out []task.Ta
 	return out
 }
 
-// takeRemovedTasks returns Alerts.RemovedTasks, and forgets them.
+// takeRemovedTasks returns Alerts.RemovedTasks, and records them for RemovedTasks.
 func (m *seenTaskTracker) takeRemovedTasks(v session.View) (out []task.Task) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -172,12 +176,17 @@ func (m *seenTaskTracker) takeRemovedTasks(v session.View) (out []task.Task) {
 	for _, id := range slices.Sorted(maps.Keys(m.saved.Unfinished)) {
 		if _, exists := v.Tasks.Task(id); !exists {
 			out = append(out, task.Task{ID: id, Description: m.saved.Unfinished[id]})
+			if m.saved.Removed == nil {
+				m.saved.Removed = map[task.ID]string{}
+			}
+			m.saved.Removed[id] = m.saved.Unfinished[id]
 		}
 	}
 	unfinished := map[task.ID]string{}
 	for _, x := range v.Tasks.All() {
 		if !x.IsFinished() && (x.Assignee.Person == v.Me.ID || x.IsHelper(v.Me.ID)) {
 			unfinished[x.ID] = x.Description
+			delete(m.saved.Removed, x.ID)
 		}
 	}
 	if !maps.Equal(unfinished, m.saved.Unfinished) {
@@ -185,4 +194,29 @@ func (m *seenTaskTracker) takeRemovedTasks(v session.View) (out []task.Task) {
 		m.runAsync(m.save)
 	}
 	return out
+}
+
+// RemovedTasks returns the tasks of earlier Alerts.RemovedTasks that the user has not dismissed on this device.
+func (svc *Service) RemovedTasks() (out []task.Task) {
+	m, login := &svc.seenTasks, svc.device.CurrentLogin()
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.login != login { // the state is the previous user's
+		return nil
+	}
+	for _, id := range slices.Sorted(maps.Keys(m.saved.Removed)) {
+		out = append(out, task.Task{ID: id, Description: m.saved.Removed[id]})
+	}
+	return out
+}
+
+// DismissRemovedTask removes a task from RemovedTasks.
+func (svc *Service) DismissRemovedTask(id task.ID) {
+	m := &svc.seenTasks
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if _, ok := m.saved.Removed[id]; ok {
+		delete(m.saved.Removed, id)
+		m.runAsync(m.save)
+	}
 }

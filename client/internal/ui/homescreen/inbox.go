@@ -37,6 +37,7 @@ var inboxKinds = [inbox.KindCount]struct {
 	inbox.ReadVersion:       {icons.FileDiff, "inbox.read_version", openUpdate},
 	inbox.SubmitDocuments:   {icons.Upload, "inbox.submit_documents", openSubmissionRow},
 	inbox.AcceptTask:        {icons.ListChecks, "inbox.accept_task", openTask},
+	inbox.ReworkTask:        {icons.Undo2, "task.did.returned", openTask},
 	inbox.ReportOnTask:      {icons.ListChecks, "inbox.report_on_task", openTask},
 	inbox.ConfirmTask:       {icons.ListChecks, "inbox.confirm_task", openTask},
 	inbox.DecideOnTask:      {icons.ListChecks, "inbox.decide_on_task", openTask},

@@ -50,6 +50,10 @@ type FakeTasks struct {
 
 func (f *Fake) Board() tasks.Board { return f.TaskBoard }
 
+func (f *Fake) RemovedTasks() []task.Task { return f.Alerts.RemovedTasks }
+
+func (f *Fake) DismissRemovedTask(id task.ID) { f.record("dismiss %s", id) }
+
 func (f *Fake) TakeTaskAlerts() tasks.Alerts {
 	w := f.Alerts
 	f.Alerts = tasks.Alerts{}

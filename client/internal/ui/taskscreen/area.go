@@ -78,6 +78,8 @@ type TaskService interface {
 	MarkTaskSeen(id task.ID)
 	// TakeTaskAlerts returns the pending task notifications. Each is returned only once.
 	TakeTaskAlerts() tasks.Alerts
+	RemovedTasks() []task.Task
+	DismissRemovedTask(id task.ID)
 	AssignedTasks(query tasks.AssignedTaskQuery) []tasks.TaskGroup
 	TaskHistory(id task.ID) []tasks.HistoryEntry
 	TaskOrigin(id task.ID) tasks.Origin

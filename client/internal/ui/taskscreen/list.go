@@ -58,6 +58,7 @@ type tasksModel struct {
 	CanAssign   bool
 	AssignedTab bool
 	Language    i18n.Language
+	Removed     []task.Task
 }
 
 func (v *tasksPage) Model() any {
@@ -74,7 +75,7 @@ func (v *tasksPage) Model() any {
 	if v.assigned != nil {
 		v.assigned.refreshList()
 	}
-	return tasksModel{v.board, v.others, v.status, v.canAssign, v.assigned != nil, i18n.CurrentLanguage()}
+	return tasksModel{v.board, v.others, v.status, v.canAssign, v.assigned != nil, i18n.CurrentLanguage(), v.Tasks.RemovedTasks()}
 }
 
 func (v *tasksPage) Title() string { return i18n.T("place.tasks") }
@@ -83,6 +84,18 @@ func (v *tasksPage) Title() string { return i18n.T("place.tasks") }
 func (v *tasksPage) StartSearch() { v.Shell.OpenPlace(shell.PlaceSearch) }
 
 func (v *tasksPage) Draw() fyne.CanvasObject {
+	removed := v.Tasks.RemovedTasks()
+	if len(removed) == 0 {
+		return v.buildPage()
+	}
+	banner := widget.NewBanner(widget.BannerNotice, i18n.T("task.removed", taskTitle(removed[0])), i18n.T("common.close"), func() {
+		v.Tasks.DismissRemovedTask(removed[0].ID)
+		v.Shell.Update()
+	})
+	return widget.NewTopMiddleBottomLayout(nil, v.buildPage(), pane.BannerStack([]fyne.CanvasObject{banner}))
+}
+
+func (v *tasksPage) buildPage() fyne.CanvasObject {
 	if listed := v.listedTasks(); v.Shell.ShowsTables() && len(listed) > 0 {
 		v.register.Set(taskTable(listed))
 		return v.Shell.TablePage(v.header(), v.status, v.register)
@@ -238,6 +251,9 @@ func taskChips(r tasks.TaskRow) []*widget.Chip {
 	for _, w := range pendingRequests(r) {
 		add(i18n.T(w.chipTranslationKey), waiting, w.icon)
 	}
+	if _, ok := r.LastReturn(); ok {
+		add(i18n.T("task.did.returned"), widget.ChipWaiting, icons.Undo2)
+	}
 	if r.NeedsRevision {
 		add(i18n.T("task.needs_revision"), widget.ChipWaiting, icons.Pencil)
 	}
@@ -256,15 +272,7 @@ func taskChips(r tasks.TaskRow) []*widget.Chip {
 	case r.State == task.Open:
 		add(i18n.T("task.not_accepted"), widget.ChipNeutral, icons.Clock)
 	}
-	switch {
-	case r.Overdue:
-		add(i18n.N("task.days_late", r.DaysFromDeadline), widget.ChipNegative, icons.TriangleAlert)
-	case r.Due == "" || r.IsFinished() || r.State == task.Submitted:
-	case r.DaysFromDeadline == 0:
-		add(i18n.T("task.today"), widget.ChipWaiting, icons.Clock)
-	case r.DaysFromDeadline <= dueSoonWorkingDays:
-		add(i18n.N("task.days_left", r.DaysFromDeadline), widget.ChipNeutral, icons.Clock)
-	}
+	addDeadlineChip(r, add)
 	if r.HasUnseenChange && !r.NeedsAction {
 		add(i18n.T("reading_list.new"), widget.ChipAccent, icons.Bell)
 	}
@@ -293,4 +301,16 @@ func pendingRequests(r tasks.TaskRow) (out []requestAwaitingDecision) {
 		}
 	}
 	return out
+}
+
+func addDeadlineChip(r tasks.TaskRow, add func(text string, kind widget.ChipKind, icon icons.Name)) {
+	switch {
+	case r.Overdue:
+		add(i18n.N("task.days_late", r.DaysFromDeadline), widget.ChipNegative, icons.TriangleAlert)
+	case r.Due == "" || r.IsFinished() || r.State == task.Submitted:
+	case r.DaysFromDeadline == 0:
+		add(i18n.T("task.today"), widget.ChipWaiting, icons.Clock)
+	case r.DaysFromDeadline <= dueSoonWorkingDays:
+		add(i18n.N("task.days_left", r.DaysFromDeadline), widget.ChipNeutral, icons.Clock)
+	}
 }

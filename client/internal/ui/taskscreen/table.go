@@ -41,6 +41,9 @@ func taskTable(all []tasks.TaskRow) ([]table.Column, []table.Row) {
 // stateCell names one of a few states, so that they can be filtered.
 func stateCell(r tasks.TaskRow) table.Cell {
 	key, kind := "task.going", widget.ChipNeutral
+	if _, ok := r.LastReturn(); ok {
+		key = "task.did.returned"
+	}
 	switch {
 	case r.HasUnsentCommand:
 		key = "state.unsent"

@@ -77,6 +77,9 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	}
 	asks, decision := v.buildPendingDecisionPanels()
 	objects = append(objects, pane.Paragraphs(r.Description, widget.Style{Size: theme.CardTitleTextSize}))
+	if step, ok := r.LastReturn(); ok {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(": ", i18n.T("task.did.returned"), step.Text), "", nil))
+	}
 	firstPanel := len(objects)
 	objects = append(append(objects, asks...), v.detailsPanel())
 	buttons, menu := v.buttonsAndMenu(decision)
