@@ -118,9 +118,7 @@ func (s State) actionsIn(number int) map[PersonID][]action {
 		}
 		for _, v := range s.Contents[item].Votes {
 			if !v.Plan.InAdvance && x.includes(v.Opened) {
-				// Until the announcement, a wrong roll call can be corrected unless the counts include everybody.
-				counted := s.Sealed[item].Votes[v.ID]
-				addVoters(out, v, v.State == Announced || v.State == Tallied && counted.Counted && counted.Result.NotVoted == 0, s.RollCall(number))
+				addVoters(out, v, s.isRollFinal(item, v), s.RollCall(number))
 			}
 		}
 		corrections := s.Secretariat[item].SpeakerCorrections()
@@ -132,6 +130,13 @@ func (s State) actionsIn(number int) map[PersonID][]action {
 		}
 	}
 	return out
+}
+
+// isRollFinal reports whether a manual tally settles who was present. Until the announcement, a wrong roll call can be
+// corrected unless the counts include everybody.
+func (s State) isRollFinal(item ItemID, v Voting) bool {
+	sealed := s.Sealed[item].Votes[v.ID]
+	return v.State == Announced || v.State == Tallied && sealed.Counted && sealed.Result.NotVoted == 0
 }
 
 // addVoters adds the people who took part in a vote. A manual tally does not record who voted, so everyone whom it

@@ -231,7 +231,7 @@ func (v Visit) within(spans []attendance.Span) (out []Visit) {
 		if !span.To.IsZero() && (v.Left.IsZero() || span.To.Before(v.Left)) {
 			part.Left = span.To
 		}
-		if part.Left.IsZero() || part.Left.After(part.Entered) {
+		if part.Left.IsZero() || part.Left.After(part.Entered) || part == v {
 			out = append(out, part)
 		}
 	}

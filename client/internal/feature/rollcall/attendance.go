@@ -132,18 +132,19 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 		out.OpensAt = c.State.Starts.Add(-meeting.CheckInWindow)
 	}
 	out.CanStartNext = out.CanRecordAttendance && agenda.SittingJustEnded(c.State, c.Now)
-	sheet, due, ended := c.State.RollCall(0), time.Time{}, time.Time{}
+	sheet, due, sitting := c.State.RollCall(0), time.Time{}, meeting.Sitting{}
 	out.SittingNumber = len(c.State.Sittings) + 1
 	if n := len(c.State.Sittings); n > 0 {
+		sitting = c.State.Sittings[n-1]
 		switch {
 		case agenda.IsSittingInProgress(c.State.Phase):
 			out.SittingNumber, due = n, c.State.ArrivalDeadline()
 		case showsAttendanceOfEndedSitting(c):
-			out.SittingNumber, due, sheet, ended = n, c.State.ArrivalDeadline(), c.State.RollCall(n), c.State.Sittings[n-1].Ended
+			out.SittingNumber, due, sheet = n, c.State.ArrivalDeadline(), c.State.RollCall(n)
 		}
 	}
 	people := invitees.Get(c.View.Memo, c.ID, inviteesInput{c.ForPeople(), out.CanRecordAttendance})
-	list := attendees.Get(c.View.Memo, c.ID, attendeesInput{people, sheet, due, ended})
+	list := attendees.Get(c.View.Memo, c.ID, attendeesInput{people, sheet, due, sitting.Started, sitting.Ended})
 	out.Rows, out.StandInCount, out.OtherAttendeeCount = list.Rows, list.StandInCount, list.OtherAttendeeCount
 	return out
 }
@@ -177,16 +178,16 @@ var invitees = memo.New("invitees", func(c inviteesInput) []Attendee {
 })
 
 type attendeesInput struct {
-	Invitees []Attendee
-	Register attendance.Register
-	Due      time.Time // arrivals after it are late
-	Ended    time.Time // of the sitting, or zero
+	Invitees       []Attendee
+	Register       attendance.Register
+	Due            time.Time // arrivals after it are late
+	Started, Ended time.Time // of the sitting, or zero
 }
 
 // attendees builds the rows of an AttendanceView and their counts.
 var attendees = memo.New("roll call", func(in attendeesInput) (out AttendanceView) {
 	out.Rows = slices.Clone(in.Invitees)
-	stays := meeting.Sitting{Started: in.Due, Ended: in.Ended}.AttendanceFrom(in.Register) // as in the minutes
+	stays := meeting.Sitting{Started: in.Started, Ended: in.Ended}.AttendanceFrom(in.Register) // as in the minutes
 	for i := range out.Rows {
 		row := &out.Rows[i]
 		last := in.Register.LatestEntry(row.ID)

@@ -42,7 +42,7 @@ func (b *meetingRecordBuilder) buildEntriesWithNotes(history []itemEvent, item m
 		}
 	}
 	out = append(out, loose...)
-	slices.SortStableFunc(out, func(a, b Entry) int { return a.At.Compare(b.At) })
+	slices.SortStableFunc(out, func(a, b Entry) int { return a.position().Compare(b.position()) })
 	return withUnansweredLast(out)
 }
 
@@ -120,4 +120,13 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 		}
 	}
 	return out
+}
+
+// position is the time by which entries are ordered. A vote in the room follows what was recorded while it was
+// open, because its entry states the result.
+func (e Entry) position() time.Time {
+	if e.Vote != nil && !e.Vote.Plan.InAdvance && e.Vote.Closed.After(e.At) {
+		return e.Vote.Closed
+	}
+	return e.At
 }

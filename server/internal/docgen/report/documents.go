@@ -16,7 +16,7 @@ func (s MeetingData) Invitation() (decree30.Document, error) {
 	plan := s.Meeting.Invitation
 	greeting := capitalize(strings.TrimSpace(s.issuerName(official.Invitation) + " trân trọng kính mời các đại biểu:"))
 	out := decree30.Document{Title: "Giấy mời " + plan.Title, Author: s.Room, Created: plan.Starts.In(s.Zone),
-		Kind: "GIẤY MỜI", Subject: []string{"Dự " + lowerFirst(plan.Title)}}
+		Kind: "GIẤY MỜI", Subject: []string{"Dự " + titleAsNoun(plan.Title)}}
 	var invitees, agenda []decree30.Block
 	// A unit stands for the people whom it adds, so that its answer does not change an invitation that has been issued.
 	people := slices.DeleteFunc(slices.Clone(plan.Invitees), func(p record.Person) bool {

@@ -129,7 +129,7 @@ func TestNoticeRepeatsATaskOnlyIfItSaysMoreThanTheConclusion(t *testing.T) {
 		{economy, task.Party{Name: "Vũ Hà"}, "2026-12-15", order, "- " + order + " Chủ trì: Phòng Kinh tế (Lê Văn D.). Phối hợp: Vũ Hà."},
 	} {
 		data := MeetingData{Tasks: []task.Task{{Description: order, Assignee: c.lead, Helpers: []task.Party{c.helper}, Due: c.due}}}
-		_, got, _ := strings.Cut(plainText(decree30.Document{Body: data.taskBlocks("", c.conclusion)}), "Nhiệm vụ được giao:")
+		_, got, _ := strings.Cut(plainText(decree30.Document{Body: data.taskBlocks("", c.conclusion)}), " được giao:")
 		if got = strings.TrimSpace(got); got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)
 		}

@@ -28,9 +28,20 @@ func (s MeetingData) ConclusionNotice() (decree30.Document, error) {
 		subject = "Kết luận của " + s.nameWithHonorific(m.Sittings[len(m.Sittings)-1].LastChair())
 	}
 	out := decree30.Document{Title: "Thông báo kết luận " + m.Title, Author: s.Room, Created: s.documentTime(),
-		Kind: "THÔNG BÁO", Subject: []string{subject, "tại " + lowerFirst(m.Title)}, Body: s.noticeBody()}
+		Kind: "THÔNG BÁO", Subject: []string{subject, "tại " + titleAsNoun(m.Title)}, Body: s.noticeBody()}
 	out.Head.Draft = s.hasUnapprovedConclusion()
 	return s.issue(official.Notice, out, time.Time{}), nil
+}
+
+// titleAsNoun returns a meeting's title for use within a sentence. Many titles begin with a verb, as "Họp giao ban" does.
+func titleAsNoun(title string) string {
+	title = lowerFirst(title)
+	for verb, noun := range map[string]string{"họp ": "cuộc ", "giao ban ": "cuộc họp ", "làm việc ": "buổi "} {
+		if strings.HasPrefix(title, verb) {
+			return noun + title
+		}
+	}
+	return title
 }
 
 var numberedLine = regexp.MustCompile(`(?m)^\d+\. `)
@@ -79,7 +90,7 @@ func (s MeetingData) noticeIntroText(sitting record.Sitting) string {
 	if sitting.Place != "" {
 		text += "tại " + sitting.Place + ", "
 	}
-	text += s.joinPeople(chairsOf(sitting), " và ") + " chủ trì " + lowerFirst(s.Meeting.Title)
+	text += s.joinPeople(chairsOf(sitting), " và ") + " chủ trì " + titleAsNoun(s.Meeting.Title)
 	if len(s.Meeting.Sittings) > 1 {
 		text += fmt.Sprintf(" (buổi %d)", sitting.Number)
 	}
@@ -132,21 +143,24 @@ func (s MeetingData) matterPart(v record.Vote) decree30.Block {
 // taskBlocks states who has to do what, and by when, for an item or, if it is "", for the meeting as a whole. It omits the
 // tasks that the item's conclusion already states in full.
 func (s MeetingData) taskBlocks(item meeting.ItemID, conclusion string) (out []decree30.Block) {
+	label := "Nhiệm vụ được giao:"
 	for _, t := range s.Tasks {
 		if t.Source.Item != item {
 			continue
 		}
 		work := strings.TrimRight(strings.Join(strings.Fields(t.Description), " "), ".;")
 		details := taskDetails(t)
-		if details == "" && t.IsStatedIn(conclusion) {
-			continue
-		}
-		if len(out) == 0 {
-			out = append(out, paragraphPart("tasks", "Nhiệm vụ được giao:"))
+		if t.IsStatedIn(conclusion) {
+			if label = "Bổ sung về nhiệm vụ được giao:"; details == "" {
+				continue
+			}
 		}
 		out = append(out, paragraphPart("task "+string(t.ID), "- "+work+"."+details))
 	}
-	return out
+	if len(out) == 0 {
+		return nil
+	}
+	return append([]decree30.Block{paragraphPart("tasks", label)}, out...)
 }
 
 // taskDetails returns the sentences about the task's people and deadline, where its description does not state them. It

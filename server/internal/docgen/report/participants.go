@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"phonghop/server/internal/docgen/decree30"
@@ -115,7 +116,7 @@ func (s MeetingData) attendanceNotes(a record.Attendee) (notes []string) {
 	add(a.Unrecorded && !a.SpokeWithoutCheckIn, "không điểm danh")
 	add(a.SpokeWithoutCheckIn, "có phát biểu nhưng không được điểm danh có mặt")
 	add(a.NamedStandIn.Name != "", "cử người dự thay: "+withPosition(a.NamedStandIn.Name, a.NamedStandIn.Position))
-	add(a.Late, "đến lúc "+s.formatTime(a.Arrived))
+	add(a.Late || s.arrivedAfterAVote(a), "đến lúc "+s.formatTime(a.Arrived))
 	add(a.ByPhone, phoneNote(a))
 	for _, away := range a.Away {
 		add(away.To.IsZero(), "vắng một lúc từ "+s.formatTime(away.From))
@@ -181,4 +182,15 @@ func listPunctuation(n, of int) string {
 		return "."
 	}
 	return ";"
+}
+
+// arrivedAfterAVote reports whether a member missed a vote of the same day by arriving after the opening. The member need
+// not be late, because a sitting may open early.
+func (s MeetingData) arrivedAfterAVote(a record.Attendee) bool {
+	wasMissed := func(v record.Vote) bool {
+		return v.Opened.Before(a.Arrived) && sameDay(v.Opened.In(s.Zone), a.Arrived.In(s.Zone)) && slices.Contains(v.Roll.Absent, a.Person)
+	}
+	return !a.AtOpening && slices.ContainsFunc(s.Meeting.Items, func(i record.Item) bool {
+		return !i.Restricted && slices.ContainsFunc(i.Votes(), wasMissed)
+	})
 }

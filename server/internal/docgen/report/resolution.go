@@ -48,7 +48,7 @@ func (s MeetingData) resolutionGround(matter meeting.Matter) string {
 	for _, v := range matter.Deciding {
 		days = append(days, datefmt.LongDate(v.Closed.In(s.Zone)))
 	}
-	when, title := strings.Join(slices.Compact(days), " và "), lowerFirst(s.Meeting.Title)
+	when, title := strings.Join(slices.Compact(days), " và "), titleAsNoun(s.Meeting.Title)
 	switch plan := matter.Deciding[len(matter.Deciding)-1].Plan; {
 	case plan.InAdvance:
 		return "Căn cứ kết quả lấy ý kiến bằng văn bản kết thúc " + when + " về nội dung của " + title + "."

@@ -135,3 +135,33 @@ func TestMinutesAfterAWrongRollCallAndAMiscount(t *testing.T) {
 		meeting.CorrectManualTally{Item: "fee", Vote: "v", Tally: poll.ManualTally{Cast: 6, Counts: []int{5, 0, 1}}, Reason: "Đếm nhầm"})
 	wantInDocument(t, s.documentTextsByKind()["minutes"], true, "Thành viên dự họp: 6/7", "“Không tán thành”: 1")
 }
+
+func TestTitleAsNoun(t *testing.T) {
+	for title, want := range map[string]string{"Họp UBND xã": "cuộc họp UBND xã", "Làm việc với thôn 2": "buổi làm việc với thôn 2", "Kỳ họp thứ tư": "kỳ họp thứ tư"} {
+		if got := titleAsNoun(title); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestNoteTypedDuringAVotePrecedesItsResult(t *testing.T) {
+	s := newCommune(t).open(sevenMembers...)
+	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+	plan.Question = "Thông qua mức phí"
+	s.at(24, 9, 0).mustExecute(chairman, meeting.PrepareVote{Item: "fee", Vote: "v", Plan: plan}, meeting.OpenVote{Item: "fee", Vote: "v"})
+	s.now = s.now.Add(10 * time.Second)
+	s.mustExecute(secretary, meeting.TakeNote{Item: "fee", Note: "n", Text: "Vướng mặt bằng"})
+	s.now = s.now.Add(10 * time.Second)
+	s.mustExecute(chairman, meeting.CloseVote{Item: "fee", Vote: "v"}, meeting.AnnounceVote{Item: "fee", Vote: "v"})
+	wantInDocument(t, s.documentTextsByKind()["minutes"], true, "Ghi nhận tại phiên họp:\n- Vướng mặt bằng.\nBiểu quyết")
+}
+
+func TestMinutesNameWhoMissedAVoteAfterAnEarlyOpening(t *testing.T) {
+	s := newCommune(t)
+	s.at(24, 7, 45).checkIn(sevenMembers[:6]...)
+	s.mustExecute(chairman, meeting.OpenSitting{}, setItem("fee", meeting.Running),
+		meeting.PrepareVote{Item: "fee", Vote: "v", Plan: planOfKind(meeting.Procedural, "Thông qua chương trình", "")})
+	s.cast("fee", "v", "000000.")
+	s.at(24, 7, 55).checkIn("m7")
+	wantInDocument(t, s.documentTextsByKind()["minutes"], true, "đến lúc 07 giờ 55")
+}
