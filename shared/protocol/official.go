@@ -58,7 +58,7 @@ type OfficialStatus struct {
 	// cannot be approved, and is issued only with AcceptOutdated. It is reported only to secretaries and chairs.
 	Outdated bool `json:"outdated,omitempty"`
 	// ChangedFigures has the first MaxChangedFigures of the text's Passage.ChangedFigures. It is reported like Outdated,
-	// while a generated text awaits approval.
+	// unless the text is outdated.
 	ChangedFigures []string `json:"changed_figures,omitempty"`
 	// Remarks has the comments and reasons that the person may read, oldest first.
 	Remarks []official.Remark `json:"remarks,omitempty"`

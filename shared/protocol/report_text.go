@@ -68,6 +68,7 @@ type Passage struct {
 
 // ChangedFigures returns the numbers and dates, such as "1.500" or "15/01/2027", that an edit has replaced or reordered. It
 // ignores leading zeros and the form of a date. It is empty if the edit only adds or only removes figures, or if SourceChanged.
+// If the figures keep their places, each entry also has the new one: "1.500 › 2.500".
 func (p Passage) ChangedFigures() (out []string) {
 	if p.GeneratedText == "" || p.SourceChanged {
 		return nil
@@ -81,8 +82,11 @@ func (p Passage) ChangedFigures() (out []string) {
 	}
 	for i, figure := range before {
 		if !isSameFigure(figure, after[i]) {
-			out = append(out, figure)
+			out = append(out, figure+" › "+after[i])
 		}
+	}
+	if gone := unmatchedFigures(before, after); len(gone) < len(out) { // the figures have shifted, and form no pairs
+		return gone
 	}
 	return out
 }

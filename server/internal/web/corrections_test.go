@@ -29,7 +29,7 @@ func TestChairIsToldOfFiguresThatAnEditChanged(t *testing.T) { // [O4]
 	f := newOfficialFixture(t, servertest.New(t))
 	f.mustEdit("Nội dung 1", "Nội dung 77")
 	f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
-	if got := f.status(f.chair, minutesRef).ChangedFigures; !slices.Contains(got, "1") {
+	if got := f.status(f.chair, minutesRef).ChangedFigures; !slices.Contains(got, "1 › 77") {
 		t.Errorf("changed figures: %q", got)
 	}
 }

@@ -97,6 +97,8 @@ type View struct {
 	Settings             official.Settings
 	// IsRescheduled is true for an approved invitation if the meeting's time or place has changed since.
 	IsRescheduled bool
+	// TellersSign is true for the protocol of a manual count with tellers, who can sign only on paper.
+	TellersSign bool
 	// IssuerName is the name of the unit whose seal the document needs.
 	IssuerName string
 	// Issuing holds the issuer, signer and recipients of the approved file, or else of the next submission.
@@ -238,10 +240,11 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 		out.OpenConclusions, out.LacksQuorumAtOpening = openConclusions(c, ref), reachedQuorumLate(c.State, ref)
 	}
 	out.fillWarnings(c, v)
-	if v.State == official.Submitted && status.Document.Latest().File == v.File {
+	if v.State != official.Draft && status.Document.Latest().File == v.File {
 		out.changedFigures = status.ChangedFigures
 	}
-	out.SignerRole, out.usesPaper = out.signerRole(v), usesPaper(c.State, ref)
+	out.SignerRole, out.TellersSign = out.signerRole(v), tellersSign(c.State, ref)
+	out.usesPaper = out.TellersSign || slices.ContainsFunc(c.State.Official, hasScan)
 	out.MainActions, out.OtherActions = out.actions(c.State.AcceptsOfficialSubmission(ref))
 	return out
 }
@@ -254,10 +257,10 @@ func (v *View) markOutdated(isOutdated, acceptsSubmission bool) {
 	}
 }
 
-func usesPaper(s meeting.State, ref meeting.OfficialRef) bool {
+func tellersSign(s meeting.State, ref meeting.OfficialRef) bool {
 	item, id, _ := ref.Vote()
 	v, _ := s.Contents[item].FindVote(id)
-	return slices.ContainsFunc(s.Official, hasScan) || ref.Type == official.VoteProtocol && v.Cause == meeting.ClosedByManualTally && len(v.Tellers) > 0
+	return ref.Type == official.VoteProtocol && v.Cause == meeting.ClosedByManualTally && len(v.Tellers) > 0
 }
 
 func hasScan(d official.Document) bool { return d.Latest().Scan.Hash != "" }

@@ -69,6 +69,8 @@ func stepHelp(v officialdocs.View) string {
 	switch {
 	case notStarted && !v.Viewer.IsSecretary && v.Viewer.IsChair:
 		return i18n.T("issuing.help_not_submitted")
+	case v.Step == official.StepSign && v.TellersSign:
+		return i18n.T("issuing.help_sign_tellers")
 	case v.Step == official.StepSign && v.Viewer.IsSecretary:
 		return i18n.T("issuing.help_sign")
 	case v.Step == official.StepSign:

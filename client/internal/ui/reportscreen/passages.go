@@ -139,7 +139,7 @@ func (o *openPassage) update(p minutes.Passage) {
 	if !p.Conflict {
 		shown.ServerText = ""
 	}
-	o.controls.RebuildIfChanged([]any{shown, p.Text == ""}, func() fyne.CanvasObject { return o.editor.buildControls(p) })
+	o.controls.RebuildIfChanged([]any{shown, p.Text == "", p.ChangedFigures()}, func() fyne.CanvasObject { return o.editor.buildControls(p) })
 }
 
 // isInEditor is false for recorded data, which is chosen above the text or set by a later step.
@@ -223,7 +223,9 @@ func (v *editor) buildControls(p minutes.Passage) fyne.CanvasObject {
 	if p.Text != "" {
 		buttons = append(buttons, v.editButton("reports.leave_out", p.ID, func(id string) { edits.SetText(id, "") }).WithIcon(icons.Trash2))
 	}
-	if !p.NeedsReview() {
+	if figures := strings.Join(p.ChangedFigures(), ", "); figures != "" && !p.NeedsReview() {
+		return widget.Column(8, widget.NewBanner(widget.BannerNotice, i18n.T("reports.changed_figures", figures), "", nil), widget.NewWrappingRow(8, buttons...))
+	} else if !p.NeedsReview() {
 		return widget.NewWrappingRow(8, buttons...)
 	}
 	return widget.Column(8, v.buildReview(p), widget.NewWrappingRow(8, buttons...))

@@ -269,7 +269,9 @@ func (t *tab) listActions() (out []widget.MenuItem) {
 
 // DossierSection lists the documents that a meeting's dossier has or lacks. missing names those that it lacks.
 func (a *Area) DossierSection(meetingID string) (section display.Section, missing []string) {
-	rows := slices.DeleteFunc(a.Official.Rows(meetingID), func(r officialdocs.Row) bool { return !r.IsDue && r.State != official.Issued })
+	rows := slices.DeleteFunc(a.Official.Rows(meetingID), func(r officialdocs.Row) bool {
+		return !r.IsDue && r.State != official.Issued && r.Ref.Type != official.VoteProtocol // a draft protocol is archived unsigned
+	})
 	for _, r := range rows {
 		if r.IsDue {
 			missing = append(missing, display.OfficialName(r))

@@ -97,7 +97,7 @@ func (h *ReportHandler) serveOfficialStatus(r httpx.Request) (out protocol.Offic
 			return out, err
 		}
 		out.Outdated = current.digest != latest.TextDigest
-		if latest.State == official.Submitted && !out.Outdated {
+		if !out.Outdated {
 			out.ChangedFigures = current.changedFigures
 		}
 	}
