@@ -242,7 +242,9 @@ func (j *Job) paperVotes(s meeting.State) (votes []report.PaperVote) {
 		if state := s.Items[id].State; !j.includesItem(s, id) || state == meeting.Withdrawn || state == meeting.Postponed {
 			continue
 		}
-		for _, v := range s.Contents[id].Votes {
+		rank := map[meeting.VoteKind]int{meeting.Amendment: -1} // amendments are put first
+		byRank := func(a, b meeting.Voting) int { return rank[a.Plan.Kind] - rank[b.Plan.Kind] }
+		for _, v := range slices.SortedStableFunc(slices.Values(s.Contents[id].Votes), byRank) {
 			if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed || v.State == meeting.AcceptingBallots {
 				votes = append(votes, report.PaperVote{ItemNumber: s.ItemNumber(id), Plan: v.Plan, Voters: len(s.CurrentVoterRoll(id, v.Plan).Voters)})
 			}

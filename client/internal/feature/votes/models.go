@@ -126,6 +126,7 @@ type VoterWithChoice struct {
 
 // VoteResult is the outcome of a vote.
 type VoteResult struct {
+	IsAmendment   bool // the vote was on a change to a draft, not on the draft
 	OptionResults []OptionResult
 	Grades        []Choice
 	Verdict       poll.Verdict

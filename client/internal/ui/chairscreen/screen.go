@@ -89,7 +89,7 @@ func (s *Screen) Refresh() bool {
 	s.panel.refresh()
 	icon, title, help := s.placeholderContent()
 	s.placeholder.RebuildIfChanged([]any{title, help}, func() fyne.CanvasObject { return widget.EmptyState(icon, title, help, s.reportsButton()) })
-	if s.view.Status.ConnState == session.ConnLive {
+	if s.view.Status.ConnState == session.ConnLive || s.shell.IsBallotOpen() { // the ballot has its own notice
 		s.shell.HideToastWithText(i18n.T("chair.offline"))
 	}
 	s.showMessages(before)
@@ -167,7 +167,7 @@ func (s *Screen) showMessages(before chair.ConsoleView) {
 		s.shell.ShowSuccessWithAction(i18n.T("chair.left_item", v.ItemToReturnTo.Number), i18n.T("chair.undo"), s.returnToItem)
 	case v.CanUndoSittingOpening && !before.CanUndoSittingOpening:
 		s.shell.ShowSuccessWithAction(i18n.T("chair.opened"), i18n.T("chair.undo"), s.undoOpening)
-	case v.Status.ConnState == session.ConnOffline && before.Status.ConnState != session.ConnOffline:
+	case v.Status.ConnState == session.ConnOffline && before.Status.ConnState != session.ConnOffline && !s.shell.IsBallotOpen():
 		s.shell.ShowToast(i18n.T("chair.offline"))
 	case before.CanUndoSittingOpening && !v.CanUndoSittingOpening, before.ItemToReturnTo.ID != "" && v.ItemToReturnTo.ID == "":
 		s.shell.HideToastWithAction() // it offers an undo that is no longer possible

@@ -49,6 +49,9 @@ func (b *Ballot) bannerContent() (text, action string, icon icons.Name, color fy
 	switch {
 	case v.State == meeting.Announced && v.BallotState != votes.BallotLate:
 		text, action = translatePhrase(v.Result.Sentence), i18n.T("vote.result")
+		if v.Result.IsAmendment {
+			text = i18n.JoinWithDots(i18n.T("vote.kind.amendment"), text)
+		}
 	case v.State.IsVoid():
 		text, action = i18n.T("vote.state."+string(v.State))+": "+v.Question, i18n.T("common.open")
 	case b.isUnsent():

@@ -455,5 +455,9 @@ func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 	c.addDownloadButtons(vote, add)
 	add(vote.CanAnnul, "vote.chair.annul", widget.ButtonDestructive, icons.X, func() { c.openAnnulForm(vote) })
 	add(vote.CanCancel, "vote.chair.cancel", widget.ButtonDestructive, icons.X, func() { c.openCancelForm(vote) })
-	return widget.NewWrappingRow(10, pane.WithDestructiveInMenu(out)...)
+	buttons := widget.NewWrappingRow(10, pane.WithDestructiveInMenu(out)...)
+	if vote.IsManual && vote.Mode == poll.Secret && (vote.State == meeting.Prepared || vote.State == meeting.QuestionDisplayed) {
+		return widget.Column(10, buttons, widget.NewText(i18n.T("vote.chair.print_ballots"), widget.StyleSecondary))
+	}
+	return buttons
 }
