@@ -92,7 +92,7 @@ func (v *signInPage) lockoutTimeText() string {
 }
 
 func (v *signInPage) Title() string {
-	if _, ok := v.selectedPerson(); ok && v.deviceUsage() == "" {
+	if _, ok := v.selectedPerson(); ok && v.deviceUsage() == "" && !v.signInView.IsFirstVisit {
 		return i18n.T("signin.usage_ask")
 	}
 	return i18n.T("signin.title")

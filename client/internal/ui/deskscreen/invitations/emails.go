@@ -76,13 +76,13 @@ func (inv *Pages) loadStatus(request protocol.Request[protocol.Invitations], onR
 func (inv *Pages) reloadStatus() { inv.loadStatus(protocol.ListInvitations.At(inv.meeting.ID), nil) }
 
 // schedulePoll schedules the next request for the e-mail delivery status. Polling continues only while the editor is
-// open and some e-mails are still queued.
+// open and some e-mails are still queued, or due, because another device may send those.
 func (inv *Pages) schedulePoll(revision int) {
-	if inv.countEmails("waiting") == 0 {
+	if inv.countEmails("waiting") == 0 && inv.status.Value.Due == 0 {
 		return
 	}
 	after := BackgroundPollInterval
-	if inv.isShown {
+	if inv.isShown && inv.countEmails("waiting") > 0 {
 		after = pollInterval
 	}
 	time.AfterFunc(after, func() {
