@@ -63,18 +63,23 @@ func stepText(r officialdocs.Row) string {
 	return numberText(r)
 }
 
+func signHelpKey(v officialdocs.View) string {
+	if v.TellersSign {
+		return "issuing.help_sign_tellers"
+	} else if v.Viewer.IsSecretary {
+		return "issuing.help_sign"
+	}
+	return "issuing.help_sign_chair"
+}
+
 // stepHelp explains the next step. It may be empty.
 func stepHelp(v officialdocs.View) string {
 	notStarted := v.Step == official.StepNone && v.State == ""
 	switch {
 	case notStarted && !v.Viewer.IsSecretary && v.Viewer.IsChair:
 		return i18n.T("issuing.help_not_submitted")
-	case v.Step == official.StepSign && v.TellersSign:
-		return i18n.T("issuing.help_sign_tellers")
-	case v.Step == official.StepSign && v.Viewer.IsSecretary:
-		return i18n.T("issuing.help_sign")
 	case v.Step == official.StepSign:
-		return i18n.T("issuing.help_sign_chair")
+		return i18n.T(signHelpKey(v))
 	case v.Step == official.StepSeal:
 		return i18n.T("issuing.help_seal", v.Number, datefmt.Date(v.Date))
 	case v.Step == official.StepScan && v.Number != "":
