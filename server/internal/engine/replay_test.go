@@ -25,7 +25,7 @@ func TestReplayedStateEqualsLiveState(t *testing.T) { // [R3] [C4] [C6]
 		if rapid.Bool().Draw(t, "begun") {
 			fx.openSitting()
 		}
-		all := []issuedCommand{}
+		var all, answered []issuedCommand // all has those whose answer is stored
 		for range rapid.IntRange(1, 40).Draw(t, "steps") {
 			switch rapid.IntRange(0, 19).Draw(t, "step") {
 			case 0:
@@ -47,8 +47,13 @@ func TestReplayedStateEqualsLiveState(t *testing.T) { // [R3] [C4] [C6]
 			default:
 				g := generateRandomCommand(t)
 				g.result = <-fx.send(g.key, g.meeting, g.cmd)
-				again := slices.ContainsFunc(all, func(o issuedCommand) bool { return o.key == g.key && o.meeting == g.meeting })
-				if !again && g.result.Code != protocol.CodeUnavailable && g.result.RefusalSubject != "meeting" { // no receipts are stored for a meeting that does not exist
+				again := slices.ContainsFunc(answered, func(o issuedCommand) bool { return o.key == g.key && o.meeting == g.meeting })
+				if again || g.result.Code == protocol.CodeUnavailable {
+					continue
+				}
+				// No receipts are stored for a meeting that does not exist, also not for a refused attempt to create it.
+				s, err := fx.registry.UnfilteredState(context.Background(), g.meeting)
+				if answered = append(answered, g); err == nil && s.Exists() && g.result.RefusalSubject != "meeting" {
 					all = append(all, g)
 				}
 			}
