@@ -89,6 +89,7 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 			b.placeQuestion(e.Item, body.Question, next)
 		}
 	case meeting.ConclusionApproved:
+		b.trackRunningItem(e)
 		b.item(e.Item).concludedBy = Person{}
 		if h := b.item(e.Item); h.audience[h.chair] {
 			h.concludedBy = b.lastChairOf(h)
@@ -97,7 +98,7 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 		h := b.item(e.Item)
 		next.vote = body.Vote // a manual tally that is entered again opens the vote again
 		h.entries = append(slices.DeleteFunc(h.entries, func(x itemEvent) bool { return x.vote == body.Vote }), next)
-	case meeting.ChairPassed, meeting.AudienceSet, meeting.ItemDetailsSet, meeting.ParticipantSet:
+	case meeting.ChairPassed, meeting.AudienceSet, meeting.ItemDetailsSet, meeting.ParticipantSet, meeting.ConclusionRecorded:
 	default:
 		return
 	}
@@ -148,7 +149,11 @@ func (b *meetingRecordBuilder) trackRunningItem(e meeting.Event) {
 	if !slices.Contains(h.sittingNumbers, sitting) {
 		h.sittingNumbers, h.openedAtBySitting[sitting] = append(h.sittingNumbers, sitting), e.At
 	}
-	h.chair, h.reporter = b.state.Presiding, b.state.ItemDetails(id).Reporter
+	h.reporter = b.state.ItemDetails(id).Reporter
+	// A hand-over after the conclusion does not change whose it is, unless the new chair goes on with the item.
+	if set, _ := e.Body.(meeting.ItemStateSet); len(b.state.Contents[id].Conclusions) == 0 || e.Item == id || set.ID == id {
+		h.chair = b.state.Presiding
+	}
 	switch e.Body.(type) {
 	case meeting.ItemStateSet, meeting.ChairPassed, meeting.AudienceSet, meeting.ParticipantSet:
 		for who := range b.state.People {
@@ -306,8 +311,8 @@ func (b *meetingRecordBuilder) outcome(id meeting.ItemID) Outcome {
 		out = Unfinished
 	}
 	// A chair may forget to open an agenda item, or may close the meeting without finishing the item. If the item has
-	// an approved conclusion, treat it as finished anyway.
-	if b.conclusion(id).IsApproved && (out == NotOpened || b.state.Phase == meeting.Closed) {
+	// a conclusion, treat it as finished anyway. Approval does not matter, because approving the minutes approves it too.
+	if b.conclusion(id).Text != "" && (out == NotOpened || b.state.Phase == meeting.Closed) {
 		return Finished
 	}
 	return out

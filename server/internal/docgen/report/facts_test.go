@@ -245,6 +245,28 @@ func TestDocumentsStateProgressOfAgendaItem(t *testing.T) {
 			s.open(sevenMembers...).conclude("fee", "Đồng ý.", true)
 			s.mustExecute(chairman, meeting.PassChair{To: deputy})
 		}, []string{"minutes: Kết luận của đồng chí Nguyễn Văn Hùng", "notice! Kết luận của đồng chí Trần Thị An"}},
+		"the chair hands over before the conclusion is approved": {func(s *meetingScript) {
+			s.open(sevenMembers...).conclude("fee", "Đồng ý.", false)
+			s.mustExecute(chairman, meeting.PassChair{To: deputy})
+			s.mustExecute(deputy, setItem("road", meeting.Running))
+		}, []string{"minutes: Kết luận của đồng chí Nguyễn Văn Hùng", "notice! Kết luận của đồng chí Trần Thị An"}},
+		"a conclusion is corrected after a hand-over": {func(s *meetingScript) {
+			s.open(sevenMembers...).conclude("fee", "Đồng í.", true)
+			s.mustExecute(chairman, meeting.PassChair{To: deputy})
+			s.mustExecute(deputy, setItem("road", meeting.Running))
+			s.conclude("fee", "Đồng ý.", false)
+		}, []string{"minutes: Kết luận của đồng chí Nguyễn Văn Hùng", "notice! Kết luận của đồng chí Trần Thị An"}},
+		"the new chair concludes the running item anew": {func(s *meetingScript) {
+			s.open(sevenMembers...).conclude("fee", "Đồng ý.", false)
+			s.mustExecute(chairman, meeting.PassChair{To: deputy})
+			s.conclude("fee", "Chưa đồng ý.", false)
+		}, []string{"minutes: Kết luận của đồng chí Trần Thị An"}},
+		"concluded afterwards, to be approved with the minutes": {func(s *meetingScript) {
+			s.open(sevenMembers...).speak("m4", "Nhất trí")
+			s.mustExecute(chairman, meeting.EndSitting{})
+			s.conclude("fee", "Đồng ý.", false)
+			s.conclude("road", "Cho khởi công.", false)
+		}, []string{"minutes! Nội dung này chưa", "notice! Nội dung này chưa"}},
 		"concluded, but never selected or never ended": {func(s *meetingScript) {
 			s.open(sevenMembers...).speak("m4", "Nhất trí")
 			s.mustExecute(chairman, meeting.EndSitting{})
@@ -318,6 +340,12 @@ func TestDocumentsStateSecretAndRepeatedVotes(t *testing.T) {
 			s.vote("fee", "poll", meeting.TemplateWrittenOpinions, "Thông qua mức phí mới", "0000000")
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0011111")
 		}, []string{"resolution! mức phí mới", "notice! Thông qua: 7/7", "notice: Không thông qua"}},
+		"a corrected vote of confidence": {func(s *meetingScript) {
+			_ = s.open(sevenMembers...).prepare("fee", "v", meeting.TemplateVoteOfConfidence, "Lấy phiếu tín nhiệm", "Ông Giáp", "Bà Ất")
+			countByHand(s, "v", poll.ManualTally{Grades: [][]int{{5, 2, 0}, {1, 2, 4}}})
+			s.mustExecute(chairman, meeting.CorrectManualTally{Item: "fee", Vote: "v", Reason: "Nhập ngược",
+				Tally: poll.ManualTally{Grades: [][]int{{5, 2, 0}, {4, 2, 1}}, Cast: 7, Chairman: -1}})
+		}, []string{"minutes: “Bà Ất”: tín nhiệm cao 1, tín nhiệm 2, tín nhiệm thấp 4", "minutes! “Ông Giáp”: tín nhiệm"}},
 		"a vote of confidence": {func(s *meetingScript) {
 			_ = s.open(sevenMembers...).prepare("fee", "v", meeting.TemplateVoteOfConfidence, "Lấy phiếu tín nhiệm", "Ông Giáp", "Bà Ất") // the tally fails without it
 			countByHand(s, "v", poll.ManualTally{Grades: [][]int{{5, 2, 0}, {1, 2, 4}}})

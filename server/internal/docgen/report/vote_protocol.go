@@ -248,16 +248,25 @@ func (v Vote) correctionTexts() (out []string) {
 }
 
 // earlierResultText returns the sentence about a result that was corrected. If the current result has the same sentence,
-// it adds the counts that differ.
+// or the sentence has no figures, it adds the counts that differ.
 func (v Vote) earlierResultText(earlier poll.Result) string {
-	out := v.resultSentence(earlier)
-	if out != v.resultSentence(v.Result) {
+	out, grades := v.resultSentence(earlier), v.Voting.Plan.Poll.Grades
+	if out != v.resultSentence(v.Result) && len(grades) == 0 {
 		return out
 	}
-	for i, row := range v.resultRows() {
-		if i < len(earlier.Options) && earlier.Options[i].Count != row.count {
-			out += fmt.Sprintf("; “%s”: %d", row.label, earlier.Options[i].Count)
+	rows := v.resultRows()
+	for i, was := range earlier.Options[:min(len(earlier.Options), len(rows))] {
+		if was.Count == rows[i].count && slices.Equal(was.Grades, rows[i].grades) {
+			continue
 		}
+		counts := []string{strconv.Itoa(was.Count)}
+		if len(grades) > 0 {
+			counts = nil
+			for g, n := range was.Grades {
+				counts = append(counts, fmt.Sprintf("%s %d", lowerFirst(v.translatePhrase(grades[g].LabelPhrase())), n))
+			}
+		}
+		out += fmt.Sprintf("; “%s”: %s", rows[i].label, strings.Join(counts, ", "))
 	}
 	return out
 }
