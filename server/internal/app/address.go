@@ -64,10 +64,23 @@ func (s *Server) advertisedAddress(local, remote netip.Addr) string {
 	if len(s.options.HostNames) == 0 && s.options.Cluster.Host == "" && local != remote && local.Is4() && !slices.ContainsFunc(s.localAddresses(), func(p pki.LocalAddr) bool { return p.IsVirtual && p.Addr == local }) {
 		return ""
 	}
+	return s.bestAddress()
+}
+
+// bestAddress returns the first host:port of Addresses that is not a loopback address, or "".
+func (s *Server) bestAddress() string {
 	for _, a := range s.Addresses() {
 		if ip, err := netip.ParseAddr(a.Host); err != nil || !ip.IsLoopback() {
 			return a.HostPort()
 		}
+	}
+	return ""
+}
+
+// urlForEmails returns the room's URL, or "" behind a reverse proxy, whose address the server knows only during a request.
+func (s *Server) urlForEmails() string {
+	if address := s.bestAddress(); address != "" && len(s.options.TrustedProxies) == 0 {
+		return "https://" + address
 	}
 	return ""
 }

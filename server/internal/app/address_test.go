@@ -33,6 +33,12 @@ func TestAdvertisedAddress(t *testing.T) {
 			t.Errorf("%s: %q, want %q", name, got, test.want)
 		}
 	}
+	if got := s.urlForEmails(); got != "https://192.168.1.10:8443" {
+		t.Errorf("in e-mails: %q", got)
+	}
+	if s.options.TrustedProxies = []netip.Prefix{netip.PrefixFrom(docker, 32)}; s.urlForEmails() != "" {
+		t.Errorf("in e-mails behind a proxy: %q", s.urlForEmails())
+	}
 	s.options.HostNames = []string{"hop.ubnd.gov.vn"}
 	if got := s.advertisedAddress(lan, netip.MustParseAddr("192.168.1.23")); got != "hop.ubnd.gov.vn:8443" {
 		t.Errorf("the operator's name: %q", got)

@@ -123,7 +123,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	dataDir.setUpMaintenance(reg, options.Backups)
 	roomName := func() string { return dataDir.Registry.Roster().State().Name }
 	s.mail = mailqueue.New(mailqueue.Config{Store: dataDir.Mail, KV: dataDir.KV, Fixed: options.MailServer, From: options.MailFrom, RoomName: roomName,
-		Now: dataDir.Clock.Now, IsClockInDoubt: dataDir.Clock.IsInDoubt, Hold: dataDir.Restore, Log: options.Log})
+		RoomURL: s.urlForEmails, Now: dataDir.Clock.Now, IsClockInDoubt: dataDir.Clock.IsInDoubt, Hold: dataDir.Restore, Log: options.Log})
 	if err := s.mail.LoadSettings(ctx); err != nil {
 		return nil, err
 	}

@@ -52,7 +52,9 @@ type Config struct {
 	From  mail.Address
 	// RoomName returns the sender's name if From has none. It may be nil.
 	RoomName func() string
-	Now      func() time.Time
+	// RoomURL returns the address that ends each e-mail, or "". It may be nil.
+	RoomURL func() string
+	Now     func() time.Time
 	// IsClockInDoubt keeps e-mails from expiring. It may be nil.
 	IsClockInDoubt func() bool
 	Hold           Hold // may be nil
@@ -392,6 +394,9 @@ func (s *Service) buildMessage(d dueEmail) Message {
 	from := s.Sender()
 	m := Message{ID: messageID(d.emailKey.mailingID+"\n"+string(d.person), from), From: from, To: d.email.To, Date: d.mailing.QueuedAt,
 		Subject: d.email.Subject, Text: d.email.Text, Calendar: d.email.Calendar, CalendarMethod: d.email.CalendarMethod}
+	if s.RoomURL != nil && s.RoomURL() != "" { // not stored with the e-mail, because the address may change meanwhile
+		m.Text += "\n\nĐịa chỉ ứng dụng (mở trong mạng của cơ quan): " + s.RoomURL()
+	}
 	if !d.email.NoAttachments {
 		m.Attachments = d.mailing.Attachments
 	}

@@ -388,6 +388,18 @@ func TestEmailIsReplacedWhileQueueIsBeingSent(t *testing.T) {
 	})
 }
 
+func TestEmailEndsWithTheRoomsAddress(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		fx := newFixture(t)
+		fx.RoomURL = func() string { return "https://hop.test" }
+		fx.enqueue("a", 1)
+		synctest.Wait()
+		if got := fx.mail.Messages(); len(got) != 1 || !strings.Contains(strings.ReplaceAll(string(got[0].Body), "=\r\n", ""), "https://hop.test") {
+			t.Errorf("got %+v", got)
+		}
+	})
+}
+
 func TestSenderHasCurrentRoomName(t *testing.T) {
 	name := ""
 	s := mailqueue.New(mailqueue.Config{RoomName: func() string { return name }})
