@@ -19,16 +19,18 @@ import (
 
 func testOffice() Office {
 	s := roster.State{People: map[roster.PersonID]roster.Person{
-		"an":   {ID: "an", Kind: roster.KindPerson, Name: "Lê Văn An", Order: 1},
-		"binh": {ID: "binh", Kind: roster.KindPerson, Name: "=Bình", Honorific: roster.Madam, Order: 2},
-		"wall": {ID: "wall", Kind: roster.KindProjector, Name: "Màn chiếu"},
+		"an":    {ID: "an", Kind: roster.KindPerson, Name: "Lê Văn An", Order: 1},
+		"binh":  {ID: "binh", Kind: roster.KindPerson, Name: "=Bình", Honorific: roster.Madam, Order: 2},
+		"guest": {ID: "guest", Kind: roster.KindOutsider, Name: "Trần Văn Khách"},
+		"wall":  {ID: "wall", Kind: roster.KindProjector, Name: "Màn chiếu"},
 	}}
 	s.Org = org.Apply(s.Org, org.Change{
 		Units: []org.Unit{{ID: "top", Name: "UBND xã"}, {ID: "economy", Parent: "top", Name: "Phòng Kinh tế", Admins: []org.PersonID{"an"}},
 			{ID: "old", Parent: "top", Name: "Phòng Kinh tế", Dissolved: true}, {ID: "odd", Parent: "top", Name: "Tổ > 5"},
 			{ID: "a", Parent: "economy", Name: "Tổ 1"}, {ID: "b", Parent: "odd", Name: "Tổ 1"}},
 		Positions: []org.Position{{Person: "an", Unit: "economy", Title: "Trưởng phòng", Period: org.Period{From: "2025-07-01"}},
-			{Person: "an", Unit: "old", Title: "Phó phòng", Period: org.Period{Until: "2025-06-30"}}, {Person: "binh", Unit: "top"}},
+			{Person: "an", Unit: "old", Title: "Phó phòng", Period: org.Period{Until: "2025-06-30"}}, {Person: "binh", Unit: "top"},
+			{Person: "guest", Unit: "top", Title: "Chuyên gia"}},
 	})
 	return Office{Roster: s, Scope: org.Scope{Everything: true, Today: "2026-12-01"}, Contacts: map[roster.PersonID]roster.Contact{"an": {Phone: "0912345678"}}}
 }

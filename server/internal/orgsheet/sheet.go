@@ -85,11 +85,14 @@ func (o Office) exportRows() (rows [][]any) {
 	}
 	rowsByUnit := map[org.UnitID][][]any{}
 	for _, p := range o.Roster.SortedPeople() {
+		if p.Kind != roster.KindPerson { // an import knows only staff
+			continue
+		}
 		positions := o.Roster.Org.PositionsOf(p.ID)
 		for _, x := range positions {
 			rowsByUnit[x.Unit] = append(rowsByUnit[x.Unit], row(p, x.Title, o.Roster.Org.PathText(x.Unit), x.Period))
 		}
-		if len(positions) == 0 && p.Kind == roster.KindPerson {
+		if len(positions) == 0 {
 			rowsByUnit[""] = append(rowsByUnit[""], row(p, "", "", org.Period{}))
 		}
 	}
