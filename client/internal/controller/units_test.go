@@ -92,4 +92,7 @@ func TestMeetingFollowsTheMembershipOfItsBody(t *testing.T) {
 		d.mustSucceed(d.Device.Submit(id, meeting.SetParticipant{Participant: p}))
 	}
 	expect(id, servertest.Delegate, 3)
+
+	d.Device.Send(protocol.RemovePerson.At(servertest.Delegate).Call, nil, func(error) {})
+	d.waitFor("the member who has left the roster", func() bool { return len(d.MeetingAdmin.MeetingEditorView(id).MemberUpdates) == 1 })
 }

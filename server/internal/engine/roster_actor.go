@@ -163,7 +163,8 @@ func (ra *RosterActor) affectsMeetings(c roster.Command) bool {
 		return true
 	case roster.SetPerson:
 		old, exists := ra.State().People[c.Person.ID]
-		return exists && (old.Honorific != c.Person.Honorific || old.Position != c.Person.Position || old.Unit != c.Person.Unit)
+		p := c.Person
+		return exists && (old.Name != p.Name || old.Order != p.Order || old.Honorific != p.Honorific || old.Position != p.Position || old.Unit != p.Unit)
 	}
 	return false
 }

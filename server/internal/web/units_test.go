@@ -227,6 +227,7 @@ func TestOnlyMeetingsStillToBeHeldFollowTheOffice(t *testing.T) { // [U2] [U7]
 	admin.expectStatus("PUT", "/v1/halls", roster.SetHall{ID: "a", Name: "Phòng B"}, http.StatusNoContent)
 	admin.expectStatus("POST", "/v1/organization/changes", org.Change{Units: []org.Unit{{ID: "audit", Parent: "finance", Name: "Kiểm tra"}}}, http.StatusNoContent)
 	admin.expectStatus("PUT", "/v1/people/auditor", roster.Person{Name: "Vũ Thị Chi", Honorific: roster.Madam, Position: "Giám đốc", Unit: "Sở Mới"}, http.StatusOK)
+	admin.expectStatus("PUT", "/v1/people/auditor", roster.Person{Name: "Vũ Thị Chí", Honorific: roster.Madam, Position: "Giám đốc", Unit: "Sở Mới"}, http.StatusOK)
 	for id, want := range map[string]string{"past": "Phòng A|Thanh tra||Thanh tra", "next": "Phòng B|Kiểm tra|bà|Giám đốc Sở Mới"} {
 		s, err := r.Services().Registry.UnfilteredOutline(t.Context(), id)
 		if err != nil {
@@ -234,7 +235,7 @@ func TestOnlyMeetingsStillToBeHeldFollowTheOffice(t *testing.T) { // [U2] [U7]
 		}
 		p := s.People["auditor"]
 		got := strings.Join([]string{s.Place, s.ItemDetails("i").Unit, p.Honorific.Word(), p.FullPosition()}, "|")
-		if got != want || s.Hall != "a" || !s.Rescheduled.At.IsZero() {
+		if got != want || (p.Name == "Vũ Thị Chí") != (id == "next") || s.Hall != "a" || !s.Rescheduled.At.IsZero() {
 			t.Errorf("%s: %s in %q, %+v", id, got, s.Hall, s.Rescheduled)
 		}
 	}

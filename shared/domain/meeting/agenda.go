@@ -331,7 +331,9 @@ func (d *decision) setAudience(c SetAudience) error {
 		if !restricted {
 			break
 		}
-		if err := d.narrowAudience(d.state.Items[id], audience); err != nil {
+		if sub := d.state.Items[id]; sharesAudience(sub, item, details.Reporter) {
+			d.emit("", AudienceSet{ID: id, Restricted: true, Audience: slices.Clone(audience)})
+		} else if err := d.narrowAudience(sub, audience); err != nil {
 			return err
 		}
 	}

@@ -235,6 +235,13 @@ func (d *decision) limitAudienceToParent(parent ItemID, allowWider, restricted b
 	return true, audience, nil
 }
 
+// sharesAudience reports whether a sub-item has no audience of its own within its restricted parent, and so follows the
+// parent's. It disregards the parent's reporter, who joins only the parent's audience.
+func sharesAudience(sub, parent AgendaItem, reporter PersonID) bool {
+	return parent.Restricted && sub.Restricted && !sub.Wider &&
+		!slices.ContainsFunc(parent.Audience, func(who PersonID) bool { return who != reporter && !slices.Contains(sub.Audience, who) })
+}
+
 // narrowAudience removes from a sub-item's audience everyone who cannot see the parent item, unless the sub-item's
 // Wider field is set. It returns an error if nobody would be left who can see the sub-item.
 func (d *decision) narrowAudience(item AgendaItem, audience []PersonID) error {

@@ -138,6 +138,21 @@ func TestRestrictingAnItemRestrictsItsSubItems(t *testing.T) {
 	}
 }
 
+func TestSubItemFollowsItsParentUnlessItIsNarrower(t *testing.T) {
+	w := newDraftWithSubItem(t)
+	restrict := func(id meeting.ItemID, audience ...meeting.PersonID) {
+		w.mustDo(t, secretary, meeting.SetAudience{ID: id, Restricted: true, Audience: audience})
+	}
+	restrict("alpha")
+	if restrict("alpha", chair); !slices.Contains(w.state.Items["delta"].Audience, chair) {
+		t.Error("the chair was added to the parent only")
+	}
+	restrict("delta")
+	if restrict("alpha", chair, member); len(w.state.Items["delta"].Audience) != 1 {
+		t.Error("a narrower sub-item was opened")
+	}
+}
+
 func TestRestoredItemIsUnchanged(t *testing.T) {
 	w := newDraftWithSubItem(t)
 	before := stateFingerprint(t, w.state)

@@ -9,6 +9,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/workday"
 )
 
 // draftPlan returns a vote on the document "annex".
@@ -168,6 +169,30 @@ func TestDraftIsAdoptedInTheVersionVotedOn(t *testing.T) { // [Q21]
 	s.mustDoTrusted(t, secretary, meeting.ConfigureOfficial{OfficialRef: resolution, Version: 1, Settings: settings})
 	if got := s.state.OfficialSubject(resolution, official.Version{}); got != settings.Subject {
 		t.Errorf("the subject that the secretary entered = %q", got)
+	}
+}
+
+func TestResolutionMayBearTheDayOfItsVote(t *testing.T) {
+	s := matterScript{newOpenMeeting(t), t}
+	s.accept(prepareOnAlpha("adopt", draftPlan(meeting.Adoption)))
+	s.hold("adopt", 3, 0, 0)
+	s.mustDo(t, chair, meeting.Close{})
+	voted := s.now.In(workday.VietnamTimeZone)
+	s.now = s.now.AddDate(0, 0, 3)
+	resolution := s.state.OfficialRefOfVote(official.Resolution, "alpha", "adopt")
+	for _, c := range []struct {
+		ref  meeting.OfficialRef
+		day  time.Time
+		want meeting.Code
+	}{{resolution, voted.AddDate(0, 0, -1), meeting.Invalid}, {resolution, voted, ""}, {minutesRef, voted, meeting.Invalid}} {
+		if len(s.state.OfficialDocument(c.ref).Versions) == 0 {
+			s.mustDoTrusted(t, secretary, s.officialCommandFor(secretary, c.ref, official.StepSubmit))
+			s.mustDoTrusted(t, chair, s.officialCommandFor(chair, c.ref, official.StepApprove))
+		}
+		number := official.Number{Serial: 1, Date: c.day.Format(time.DateOnly)}
+		if _, err := s.doTrusted(secretary, meeting.NumberOfficial{OfficialRef: c.ref, Version: 1, Number: number}); refusalCode(err) != c.want {
+			t.Errorf("%s on %s: %v", c.ref.Type, number.Date, err)
+		}
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 )
 
 // FollowOffice is the server's command to bring the copies in a meeting that is still to be held in line with the
-// roster: the participants' forms of address and positions, and the names of the hall and of units.
+// roster: the participants' names, ranks, forms of address and positions, and the names of the hall and of units.
 type FollowOffice struct{}
 
 // Kind implements Command.
@@ -19,18 +19,18 @@ func (FollowOffice) Kind() string { return "office.follow" }
 // WithDetailsOf returns the participant with the details of a person; see roster.State.PersonOn. An outsider becomes a guest
 // of single items, unless p is a guest of the whole meeting.
 func (p Participant) WithDetailsOf(r roster.Person) Participant {
-	p.Person, p.Name, p.Order = r.ID, r.Name, r.Order
+	p.Person = r.ID
 	if r.IsOutsider() {
 		p.Member, p.Chairman, p.Roles = false, false, []Role{Guest}
 		if p.WholeMeetingGuest {
 			p.Roles = nil
 		}
 	}
-	return p.withPositionOf(r)
+	return p.withRosterEntry(r)
 }
 
-func (p Participant) withPositionOf(r roster.Person) Participant {
-	p.Honorific, p.Position, p.Unit = r.Honorific, r.Position, r.Unit
+func (p Participant) withRosterEntry(r roster.Person) Participant {
+	p.Name, p.Order, p.Honorific, p.Position, p.Unit = r.Name, r.Order, r.Honorific, r.Position, r.Unit
 	return p
 }
 
@@ -46,8 +46,8 @@ func (d *decision) followOffice() {
 		d.emit("", Described{Description: desc})
 	}
 	for _, who := range slices.Sorted(maps.Keys(s.People)) {
-		if p, r := s.People[who], room.PersonOn(who, day); r.ID != "" && !p.equal(p.withPositionOf(r)) {
-			d.emit("", ParticipantSet{p.withPositionOf(r)})
+		if p, r := s.People[who], room.PersonOn(who, day); r.ID != "" && !p.equal(p.withRosterEntry(r)) {
+			d.emit("", ParticipantSet{p.withRosterEntry(r)})
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(s.InvitedUnits)) {
@@ -68,7 +68,7 @@ func (d *decision) followOffice() {
 func (d *decision) movePositions(day org.Date) {
 	for _, who := range slices.Sorted(maps.Keys(d.state.People)) {
 		if r := d.actor.Roster.PersonOn(who, day); len(d.state.Sittings) == 0 && r != d.actor.Roster.PersonOn(who, d.state.Day(d.now)) {
-			d.emit("", ParticipantSet{d.state.People[who].withPositionOf(r)})
+			d.emit("", ParticipantSet{d.state.People[who].withRosterEntry(r)})
 		}
 	}
 }

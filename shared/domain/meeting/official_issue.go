@@ -33,7 +33,7 @@ type (
 		File    official.File
 	}
 	// NumberOfficial gives an approved version a number that the server has found free in the register. The date must
-	// be between the day of the approval and today. A number can be changed until the version is sealed or issued.
+	// be between State.EarliestOfficialDate and today. A number can be changed until the version is sealed or issued.
 	NumberOfficial struct {
 		OfficialRef
 		Version int
@@ -164,6 +164,21 @@ func (s State) countUnissuedWithScan(scan official.File) (n int) {
 	return n
 }
 
+// EarliestOfficialDate returns the time whose day is the first that an approved version may bear: that of its approval.
+// A resolution or a vote's protocol may bear the day of the vote although it is signed later, unless it corrects an issued one.
+func (s State) EarliestOfficialDate(ref OfficialRef, v official.Version) time.Time {
+	item, id, _ := ref.Vote()
+	vote, ok := s.Contents[item].FindVote(id)
+	if deciding := s.Contents[item].MatterOf(vote).Deciding; ref.Type == official.Resolution && len(deciding) > 0 {
+		vote = deciding[len(deciding)-1]
+	}
+	replacesIssued := slices.ContainsFunc(s.OfficialDocument(ref).Versions, official.Version.WasIssued)
+	if !ok || replacesIssued || vote.Closed.IsZero() || vote.Closed.After(v.Approved.At) {
+		return v.Approved.At
+	}
+	return vote.Closed
+}
+
 func (c NumberOfficial) decide(o officialDecision) error {
 	dateOf := func(t time.Time) string { return t.In(workday.VietnamTimeZone).Format(time.DateOnly) }
 	switch {
@@ -179,7 +194,7 @@ func (c NumberOfficial) decide(o officialDecision) error {
 		return newRefusal(BadState, "sealed")
 	case c.Number.Day().IsZero() || !isPlausibleTime(c.Number.Day()):
 		return newRefusal(Invalid, "date")
-	case !o.actor.IsClockInDoubt && (c.Number.Date < dateOf(o.version.Approved.At) || c.Number.Date > dateOf(o.now)):
+	case !o.actor.IsClockInDoubt && (c.Number.Date < dateOf(o.state.EarliestOfficialDate(o.ref, o.version)) || c.Number.Date > dateOf(o.now)):
 		return newRefusal(Invalid, "date")
 	}
 	o.record(official.VersionNumbered{Target: o.target, Number: c.Number})

@@ -21,7 +21,7 @@ const (
 )
 
 // Participant is a person's membership in one meeting. Names are copied from the roster when the participant is set,
-// so later roster changes do not alter the record. Until the meeting is held, FollowOffice keeps positions current.
+// so later roster changes do not alter the record. Until the meeting is held, FollowOffice keeps them current.
 type Participant struct {
 	Person    PersonID         `json:"person"`
 	Name      string           `json:"name"`

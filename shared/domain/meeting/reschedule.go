@@ -83,22 +83,22 @@ func (d *decision) describe(desc Description, reason string) error {
 		d.emit("", RSVPGiven{Person: who})
 	}
 	d.movePositions(desc.Day(d.now))
-	d.releaseStandIns()
+	d.releaseStandIns("") // they were arranged for the old date
 	d.moveSubmissionDeadlines(desc.Starts)
 	d.moveAdvanceVoteDeadlines(desc.Starts)
 	return nil
 }
 
-// releaseStandIns ends every substitution, because it was arranged for the old date and could cost the member the vote.
+// releaseStandIns ends the substitutions for one person, or for everybody if of is "". They could cost a member the vote.
 // A stand-in leaves the meeting, unless they have another role or cannot be removed. After a sitting nothing changes,
 // because the minutes must say whom the stand-in represented.
-func (d *decision) releaseStandIns() {
+func (d *decision) releaseStandIns(of PersonID) {
 	if d.state.Phase != Published {
 		return
 	}
 	for _, who := range slices.Sorted(maps.Keys(d.state.People)) {
 		p := d.state.People[who]
-		if p.StandInFor == "" {
+		if p.StandInFor == "" || of != "" && p.StandInFor != of {
 			continue
 		}
 		hasOwnRole := slices.ContainsFunc(p.Roles, func(r Role) bool { return r != Guest })

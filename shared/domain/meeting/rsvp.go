@@ -167,6 +167,9 @@ func (d *decision) giveRSVP(c GiveRSVP, isSecretary bool) error {
 		d.onBehalfOf = c.Person
 	}
 	d.emit("", RSVPGiven{Person: c.Person, Reply: c.Reply, Name: c.Name, Position: c.Position})
+	if old.Reply == SendsSubstitute && c.Reply != SendsSubstitute {
+		d.releaseStandIns(c.Person)
+	}
 	if c.Reason != d.state.privateAbsenceReason(c.Person) {
 		d.explainAbsence(c.Person, c.Reason)
 	}

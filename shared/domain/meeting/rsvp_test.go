@@ -131,6 +131,20 @@ func TestStandInOnlyForInviteesExpectedToRSVP(t *testing.T) {
 	}
 }
 
+func TestTakingBackAStandInEndsTheSubstitution(t *testing.T) {
+	for _, reply := range []meeting.RSVPReply{meeting.Coming, meeting.Absent} {
+		w := newPublishedMeeting(t)
+		for _, who := range []meeting.PersonID{member, delegate} {
+			w.mustDo(t, secretary, meeting.GiveRSVP{Person: who, Reply: meeting.SendsSubstitute, Name: "Người dự thay"})
+			w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: "for-" + who, Name: "Người dự thay", StandInFor: who}})
+		}
+		w.mustDo(t, member, meeting.GiveRSVP{Reply: reply, Reason: "Đổi lịch công tác"})
+		if _, stays := w.state.People["for-"+member]; stays || len(w.state.StandIns()) != 1 {
+			t.Errorf("after %q: %+v", reply, w.state.StandIns())
+		}
+	}
+}
+
 func TestAbsenceReasonIsReplacedAndCleared(t *testing.T) {
 	w := newPublishedMeeting(t)
 	for _, reason := range []string{"Ốm", "Đi công tác", ""} {

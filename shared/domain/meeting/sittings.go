@@ -211,6 +211,9 @@ func (d *decision) endSitting(c EndSitting) error {
 	if err := d.checkVotesFinished(d.state.Current, false); err != nil {
 		return err
 	}
+	if d.state.AwaitsManualTally() { // the next sitting has another roll call
+		return newRefusal(TallyMissing, "vote")
+	}
 	d.suspendRunningItem()
 	d.emit("", SittingEnded{c.Undo})
 	return nil

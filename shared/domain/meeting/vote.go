@@ -1,6 +1,9 @@
 package meeting
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
 	"slices"
 	"time"
 
@@ -89,6 +92,22 @@ type VotePlan struct {
 	KeepDefaultRule bool `json:"keep_default_rule,omitempty"`
 }
 
+// Digest identifies what is voted on: the question, the kind, the document and the options in their order. A command that
+// carries it is refused with ChangedSinceRead if somebody has changed these since its sender read them.
+func (p VotePlan) Digest() string {
+	data, _ := json.Marshal([]any{p.Question, p.Kind, p.About.Document, p.Poll.Options, p.Poll.Grades}) // cannot fail for these types
+	sum := sha256.Sum256(data)
+	return hex.EncodeToString(sum[:8])
+}
+
+// checkDigest accepts an empty digest.
+func (p VotePlan) checkDigest(digest string) error {
+	if digest != "" && digest != p.Digest() {
+		return newRefusal(ChangedSinceRead, "plan_digest")
+	}
+	return nil
+}
+
 // Voting is the state of one vote on an item.
 type Voting struct {
 	ID       VoteID    `json:"id"`
@@ -131,10 +150,11 @@ type Voting struct {
 	OfflineVoters []PersonID `json:"offline_voters,omitempty"`
 	Reminded      int        `json:"reminded,omitempty"` // number of reminders
 	// Result is set when the result is announced. For a secret vote, Digest is the SHA-256 of the ballot list.
-	Result     poll.Result `json:"result,omitzero"`
-	Digest     string      `json:"digest,omitempty"`
-	Reason     string      `json:"reason,omitempty"` // why the vote was cancelled or annulled
-	AnnulledAt time.Time   `json:"annulled_at,omitzero"`
+	Result      poll.Result `json:"result,omitzero"`
+	Digest      string      `json:"digest,omitempty"`
+	Reason      string      `json:"reason,omitempty"` // why the vote was cancelled or annulled
+	AnnouncedAt time.Time   `json:"announced_at,omitzero"`
+	AnnulledAt  time.Time   `json:"annulled_at,omitzero"`
 	// Corrections holds the previously announced results, oldest first.
 	Corrections []ResultCorrection `json:"corrections,omitempty"`
 }

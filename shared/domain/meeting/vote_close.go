@@ -237,7 +237,7 @@ func (c Content) applyVoteEnd(e Event) (Content, bool) {
 		})
 	case VoteAnnounced:
 		return c.withVote(b.Vote, func(v *Voting) {
-			v.State, v.Result, v.Digest = Announced, b.Result, b.Digest
+			v.State, v.Result, v.Digest, v.AnnouncedAt = Announced, b.Result, b.Digest, e.At
 			if len(b.Choices) > 0 {
 				v.Choices = NewPersonMap(b.Choices)
 			}

@@ -14,9 +14,10 @@ type (
 	// EnterManualTally enters the counts of a show of hands or of paper ballots. They cannot exceed the voters
 	// present. The chair confirms the counts by announcing the result.
 	EnterManualTally struct {
-		Item  ItemID           `json:"item"`
-		Vote  VoteID           `json:"vote"`
-		Tally poll.ManualTally `json:"tally"`
+		Item       ItemID           `json:"item"`
+		Vote       VoteID           `json:"vote"`
+		Tally      poll.ManualTally `json:"tally"`
+		PlanDigest string           `json:"plan_digest,omitempty"` // see VotePlan.Digest
 	}
 	// CorrectManualTally replaces an announced manual tally and requires a reason. The old result stays in the record.
 	CorrectManualTally struct {
@@ -51,6 +52,9 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
 	if !ok {
 		return newRefusal(NotFound, "vote")
+	}
+	if err := v.Plan.checkDigest(c.PlanDigest); err != nil { // the counts are in the order of the options
+		return err
 	}
 	again := v.State == Tallied && v.Cause == ClosedByManualTally
 	if !again {
@@ -159,6 +163,16 @@ func (s State) leftDuringPaperVote(v Voting) (out []PersonID) {
 		}
 	}
 	return out
+}
+
+// AwaitsManualTally reports whether the question of a show of hands or a paper vote is displayed, and its counts are missing.
+func (s State) AwaitsManualTally() bool {
+	for _, c := range s.Contents {
+		if slices.ContainsFunc(c.Votes, func(v Voting) bool { return v.State == QuestionDisplayed && v.Plan.Manual }) {
+			return true
+		}
+	}
+	return false
 }
 
 // IsManual reports whether the vote is planned as a show of hands or with paper ballots, or was counted as one.

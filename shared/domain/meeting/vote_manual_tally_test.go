@@ -1,6 +1,7 @@
 package meeting_test
 
 import (
+	"slices"
 	"testing"
 
 	"phonghop/shared/domain/attendance"
@@ -114,4 +115,57 @@ func TestConfidenceVoteWithPaperBallots(t *testing.T) {
 	if len(v.Corrections) != 1 || v.Corrections[0].Result.Options[1].Mark != "removal_vote" || v.Result.Options[1].Mark != "" || v.Result.Options[1].Grades[2] != 1 {
 		t.Errorf("%+v", v)
 	}
+}
+
+func TestDelayedCommandsDoNotActOnAChangedVote(t *testing.T) {
+	commands := map[string]func(digest string) meeting.Command{
+		"pose": func(d string) meeting.Command {
+			return meeting.PoseVote{Item: "alpha", Vote: liveResultsVoteID, PlanDigest: d}
+		},
+		"open": func(d string) meeting.Command {
+			return meeting.OpenVote{Item: "alpha", Vote: liveResultsVoteID, PlanDigest: d}
+		},
+		"tally": func(d string) meeting.Command {
+			return meeting.EnterManualTally{Item: "alpha", Vote: liveResultsVoteID, Tally: newShowOfHandsTally(2, 1, 0), PlanDigest: d}
+		},
+	}
+	for name, c := range map[string]struct {
+		edit func(*meeting.VotePlan)
+		want meeting.Code
+	}{
+		"question":   {func(p *meeting.VotePlan) { p.Question += " (phương án 2)" }, meeting.ChangedSinceRead},
+		"options":    {func(p *meeting.VotePlan) { p.Poll.Options[0], p.Poll.Options[1] = p.Poll.Options[1], p.Poll.Options[0] }, meeting.ChangedSinceRead},
+		"time limit": {func(p *meeting.VotePlan) { p.Seconds = 90 }, ""},
+	} {
+		for verb, command := range commands {
+			w := newOpenMeeting(t)
+			plan := w.voteByID(liveResultsVoteID).Plan
+			read := plan.Digest()
+			plan.Poll.Options = slices.Clone(plan.Poll.Options)
+			c.edit(&plan)
+			w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: liveResultsVoteID, Plan: plan})
+			if _, err := w.do(chair, command(read)); refusalCode(err) != c.want {
+				t.Errorf("%s after a change of the %s: %v", verb, name, err)
+			}
+			w.mustDo(t, chair, command(w.voteByID(liveResultsVoteID).Plan.Digest()))
+		}
+	}
+}
+
+func TestPaperBallotsAreCountedInTheirSitting(t *testing.T) {
+	w := newOpenMeeting(t)
+	plan := w.voteByID(secretVoteID).Plan
+	plan.Manual = true
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: secretVoteID, Plan: plan})
+	w.mustDo(t, chair, meeting.PoseVote{Item: "alpha", Vote: secretVoteID})
+	if w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running}); w.state.Items["alpha"].State != meeting.Suspended {
+		t.Errorf("while the tellers count, the item is %s", w.state.Items["alpha"].State)
+	}
+	if _, err := w.do(chair, meeting.EndSitting{}); refusalCode(err) != meeting.TallyMissing {
+		t.Fatalf("ending the sitting: %v", err)
+	}
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+	w.mustDo(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: secretVoteID, Tally: newShowOfHandsTally(2, 1, 0)})
+	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: secretVoteID})
+	w.mustDo(t, chair, meeting.EndSitting{})
 }

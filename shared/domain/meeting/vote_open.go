@@ -14,14 +14,16 @@ const maxVoteKeyLen = 1024 // bytes of a base64 public key
 type (
 	// PoseVote displays the vote's question to the participants.
 	PoseVote struct {
-		Item ItemID `json:"item"`
-		Vote VoteID `json:"vote"`
+		Item       ItemID `json:"item"`
+		Vote       VoteID `json:"vote"`
+		PlanDigest string `json:"plan_digest,omitempty"` // see VotePlan.Digest
 	}
 	// OpenVote fixes the base of the vote and starts accepting ballots. The server fills in Key for a secret vote.
 	OpenVote struct {
-		Item ItemID `json:"item"`
-		Vote VoteID `json:"vote"`
-		Key  string `json:"key,omitempty"`
+		Item       ItemID `json:"item"`
+		Vote       VoteID `json:"vote"`
+		Key        string `json:"key,omitempty"`
+		PlanDigest string `json:"plan_digest,omitempty"` // see VotePlan.Digest
 	}
 	// RemindVoters reminds those who have not voted.
 	RemindVoters struct {
@@ -120,7 +122,7 @@ func (d *decision) showVoteQuestion(c PoseVote) error {
 	if v.State != Prepared {
 		return newRefusal(BadState, string(v.State))
 	}
-	if err := d.checkVoteCanOpen(c.Item, v); err != nil {
+	if err := cmp.Or(v.Plan.checkDigest(c.PlanDigest), d.checkVoteCanOpen(c.Item, v)); err != nil {
 		return err
 	}
 	d.updateVoteRule(c.Item, v)
@@ -154,7 +156,7 @@ func (d *decision) openVote(c OpenVote) error {
 	if v.State != Prepared && v.State != QuestionDisplayed {
 		return newRefusal(BadState, string(v.State))
 	}
-	if err := d.checkVoteCanOpen(c.Item, v); err != nil {
+	if err := cmp.Or(v.Plan.checkDigest(c.PlanDigest), d.checkVoteCanOpen(c.Item, v)); err != nil {
 		return err
 	}
 	if v.Plan.Manual {

@@ -180,6 +180,14 @@ var (
 	fillerWords     = tokenize("phối hợp chặt chẽ với cùng và các đồng chí đ/c đc ông bà")
 )
 
+// agreements follow the subject of a sentence that agrees or comments, and assigns nothing.
+var agreements = [][]string{tokenize("thống nhất"), tokenize("cơ bản"), tokenize("nhất trí"), tokenize("đồng ý"), tokenize("ghi nhận"),
+	tokenize("đánh giá cao"), tokenize("thông qua")}
+
+func startsWithAgreement(words []string) bool {
+	return slices.ContainsFunc(agreements, func(a []string) bool { return slices.Equal(a, words[:min(len(a), len(words))]) })
+}
+
 // findAssignee returns the person whose name starts the sentence or follows a verb such as "giao" (assign). It skips
 // job titles before the name. nextIndex is the index of the word after the name.
 func (index namesByFirstWord) findAssignee(words []string) (who PersonID, nextIndex int) {
@@ -188,7 +196,11 @@ func (index namesByFirstWord) findAssignee(words []string) (who PersonID, nextIn
 			continue
 		}
 		for i := start; i < len(words); i++ {
-			if who, n := index.matchNameAt(words, i); who != "" {
+			who, n := index.matchNameAt(words, i)
+			if who != "" && i == 0 && startsWithAgreement(words[n:]) {
+				break
+			}
+			if who != "" {
 				return who, i + n
 			}
 			if !slices.Contains(titleWords, words[i]) && !slices.Contains(assignmentVerbs, words[i]) && !isNumber(words[i]) {
@@ -278,6 +290,15 @@ func (t Task) DescriptionNamesParties() bool {
 	}
 	found := ProposeFromConclusion(t.Description, people, "")
 	return len(found) == 1 && found[0].Assignee == people[0].ID && len(found[0].Helpers) == len(t.Helpers)
+}
+
+// DescriptionNamesFormerAssignee reports whether the task was reassigned, and its description still gives it to somebody else.
+func (t Task) DescriptionNamesFormerAssignee() bool {
+	if len(t.FormerAssignees) == 0 {
+		return false
+	}
+	found := ProposeFromConclusion(t.Description, []roster.Person{{ID: "0", Name: t.Assignee.Name, Unit: t.Assignee.Unit, Order: 1}}, "")
+	return len(found) > 0 && found[0].Assignee == ""
 }
 
 // DescriptionStatesDue reports whether the deadline in the description is the task's due date.

@@ -27,6 +27,9 @@ func formatProposals(conclusion string) string {
 // The test sentences are typical of official notices of a meeting's conclusions.
 func TestPropose(t *testing.T) {
 	for conclusion, want := range map[string]string{
+		"UBND phường Tân Mai thống nhất thông qua dự thảo kế hoạch.": "",
+		"UBND phường Tân Mai nhất trí giao Sở Xây dựng rà soát.":     "xd []",
+		"Giao Sở Tài chính thống nhất số liệu.":                      "tc []",
 		"Giao Sở Tài chính chủ trì, phối hợp với Sở Xây dựng, Sở Nội vụ và các đơn vị liên quan hoàn thiện phương án, trình Ủy ban trước ngày 15/12/2026.": "tc [xd nv] 2026-12-15",
 		"2. Sở Xây dựng khẩn trương rà soát, báo cáo chậm nhất ngày 5 tháng 12 năm 2026":                                                                   "xd [] 2026-12-05",
 		"- Yêu cầu Giám đốc Sở Tài chính báo cáo trước 14 giờ 00, thứ Sáu, ngày 04/12":                                                                     "tc [] 2026-12-04",
@@ -104,6 +107,24 @@ func TestOnlyOfficeIsFoundByItsShortName(t *testing.T) {
 	for sentence, want := range map[string]roster.PersonID{"Giao Văn phòng lập lịch trực": "ha", "Giao Văn phòng Đảng ủy lập lịch trực": ""} {
 		if got := task.ProposeFromConclusion(sentence, people, "2027-01-02"); len(got) != 1 || got[0].Assignee != want {
 			t.Errorf("%q: got %+v", sentence, got)
+		}
+	}
+}
+
+func TestDescriptionNamesFormerAssignee(t *testing.T) {
+	for description, want := range map[string]bool{
+		"Giao đ/c Mai hoàn thiện đề án.":     true,
+		"Giao Sở Xây dựng hoàn thiện đề án.": true,
+		"Giao đ/c Nam hoàn thiện đề án.":     false,
+		"Giao Sở Y tế hoàn thiện đề án.":     false,
+		"Hoàn thiện đề án giao thông.":       false,
+	} {
+		x := task.Task{Description: description, Assignee: task.Party{Name: "Lê Văn Nam", Unit: "Sở Y tế"}}
+		if x.DescriptionNamesFormerAssignee() {
+			t.Errorf("%q, never reassigned", description)
+		}
+		if x.FormerAssignees = []task.PersonID{"mai"}; x.DescriptionNamesFormerAssignee() != want {
+			t.Errorf("%q: want %v", description, want)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package cache
 
 import (
+	"encoding/json"
 	"errors"
 	"maps"
 	"slices"
@@ -91,6 +92,20 @@ func (a *Area) LoadRecord(name string) (data []byte, ok bool) {
 		return nil, false
 	}
 	return a.keyForRecord(name).decrypt(a.recordPath(name), raw)
+}
+
+// LoadJSON decodes a record into v. It returns false if the record is missing or corrupt; v may then be partly filled.
+func (a *Area) LoadJSON(name string, v any) bool {
+	data, ok := a.LoadRecord(name)
+	return ok && json.Unmarshal(data, v) == nil
+}
+
+// SaveJSON writes v as SaveRecordAsync does, and ignores failures. It is for values whose loss costs no work, such as
+// preferences.
+func (a *Area) SaveJSON(name string, v any) {
+	if data, err := json.Marshal(v); err == nil {
+		_ = a.SaveRecordAsync(name, data)
+	}
 }
 
 func stripRecordNameHeader(raw []byte, name string) ([]byte, bool) {

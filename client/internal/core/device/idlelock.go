@@ -7,7 +7,6 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"slices"
 	"time"
 
@@ -80,17 +79,13 @@ func (v pinVerifier) derive(pin string) (key string, hash []byte) {
 }
 
 func (login *Login) loadIdleLock() {
-	if data, ok := login.UserCache.LoadRecord(idleLockRecordName); ok {
-		_ = json.Unmarshal(data, &login.idle) // a corrupt record is replaced
-	}
+	login.UserCache.LoadJSON(idleLockRecordName, &login.idle) // a corrupt record is replaced
 }
 
 // saveIdleLock needs the device's mu to be held.
 func (login *Login) saveIdleLock() {
 	login.idle.savedInput = login.idle.LastInput
-	if data, err := json.Marshal(login.idle); err == nil {
-		_ = login.UserCache.SaveRecordAsync(idleLockRecordName, data) // on failure the lock lasts only for this run
-	}
+	login.UserCache.SaveJSON(idleLockRecordName, login.idle) // on failure the lock lasts only for this run
 }
 
 // CheckIdle locks the device if the user has been idle for too long, and reports whether it did. The UI calls it every

@@ -1,7 +1,6 @@
 package device
 
 import (
-	"encoding/json"
 	"slices"
 	"time"
 
@@ -68,9 +67,8 @@ func loadOrCreateDeviceID(a *cache.Area, record string) string {
 
 // loadKnownRooms reads the remembered rooms, most recent first.
 func loadKnownRooms(a *cache.Area) []knownRoom {
-	data, ok := a.LoadRecord(roomsRecordName)
 	var out []knownRoom
-	if !ok || json.Unmarshal(data, &out) != nil {
+	if !a.LoadJSON(roomsRecordName, &out) {
 		return nil
 	}
 	return slices.DeleteFunc(out, func(r knownRoom) bool { return r.ID == "" || r.Address == "" })
@@ -109,10 +107,7 @@ func (d *Device) saveRooms() {
 	for i, r := range d.knownRooms {
 		saved[i] = r.forStorage()
 	}
-	data, err := json.Marshal(saved)
-	if err == nil {
-		_ = d.deviceCache.SaveRecordAsync(roomsRecordName, data) // the session reports a full disk
-	}
+	d.deviceCache.SaveJSON(roomsRecordName, saved) // the session reports a full disk
 }
 
 // isSameRoom reports whether r has the given room ID and server key. The ID alone is not enough, because any server can

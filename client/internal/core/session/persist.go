@@ -110,27 +110,16 @@ func (s *Session) loadFromCache() {
 		}
 	}
 	s.cacheSaveState.hasFinishedCommands = s.importOutbox(s.opt.OutboxName) == nil // other instances' outboxes are adopted before the first connection
-	if data, ok := s.opt.UserCache.LoadRecord(meetingListRecordName); ok {
-		s.meetingListLoaded = json.Unmarshal(data, &s.meetingList) == nil
+	// The server sends these lists again, so an unreadable record does no harm.
+	s.meetingListLoaded = s.opt.UserCache.LoadJSON(meetingListRecordName, &s.meetingList)
+	s.opt.UserCache.LoadJSON(submissionsDueRecordName, &s.submissionsDue)
+	s.opt.UserCache.LoadJSON(nonMeetingsRecordName, &s.nonMeetings)
+	s.opt.UserCache.LoadJSON(otherRoomsRecordName, &s.otherRoomMeetings)
+	var saved savedRestoreReport
+	if s.opt.UserCache.LoadJSON(restoreReportRecordName, &saved) {
+		s.meetingListEpoch, s.restoreReport = saved.Epoch, saved.RestoreReport
 	}
-	if data, ok := s.opt.UserCache.LoadRecord(submissionsDueRecordName); ok {
-		_ = json.Unmarshal(data, &s.submissionsDue) // errors are ignored, because the server sends this list again
-	}
-	if data, ok := s.opt.UserCache.LoadRecord(nonMeetingsRecordName); ok {
-		_ = json.Unmarshal(data, &s.nonMeetings) // the server sends this list again too
-	}
-	if data, ok := s.opt.UserCache.LoadRecord(otherRoomsRecordName); ok {
-		_ = json.Unmarshal(data, &s.otherRoomMeetings) // the server sends this list again too
-	}
-	if data, ok := s.opt.UserCache.LoadRecord(restoreReportRecordName); ok {
-		var saved savedRestoreReport
-		if json.Unmarshal(data, &saved) == nil {
-			s.meetingListEpoch, s.restoreReport = saved.Epoch, saved.RestoreReport
-		}
-	}
-	if data, ok := s.opt.UserCache.LoadRecord(offlineFoldersRecordName); ok {
-		_ = json.Unmarshal(data, &s.offlineFolders) // if it is unreadable, the user can choose again
-	}
+	s.opt.UserCache.LoadJSON(offlineFoldersRecordName, &s.offlineFolders) // if it is unreadable, the user can choose again
 	if data, ok := s.opt.UserCache.LoadRecord(rendererVersionRecordName); ok {
 		s.rendererVersions.restore(data)
 	}

@@ -188,7 +188,8 @@ func (svc *RoomService) UnitMeetings(unit org.UnitID, role protocol.UnitRole, do
 }
 
 // memberUpdates returns the participants to set so that a meeting's members are those of its body on the day of the
-// meeting. Whoever loses a right comes first, because a meeting has only one chairman at a time.
+// meeting. Whoever loses a right comes first, because a meeting has only one chairman at a time. A member who has left
+// the roster is listed too, but can only be removed.
 func memberUpdates(s meeting.State, room roster.State, day org.Date) (out []meeting.Participant) {
 	if s.Body == "" || s.Phase == meeting.Closed || len(s.Sittings) > 0 {
 		return nil
@@ -200,10 +201,10 @@ func memberUpdates(s meeting.State, room roster.State, day org.Date) (out []meet
 			want.Name = name
 			out = append(out, want)
 		}
-		isMember[m.Person] = true
+		isMember[m.Person] = name != ""
 	}
 	for _, p := range agenda.ParticipantsByPrecedence(s) {
-		if p.Member && !isMember[p.Person] && room.People[p.Person].ID != "" {
+		if p.Member && !isMember[p.Person] {
 			out = append(out, withoutMembership(p))
 		}
 	}

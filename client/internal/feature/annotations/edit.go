@@ -2,7 +2,6 @@ package annotations
 
 import (
 	"cmp"
-	"encoding/json"
 	"slices"
 
 	"github.com/google/uuid"
@@ -259,16 +258,14 @@ func (svc *Service) onCommandRefused(r replica.RefusedCommand) bool {
 
 func loadPenSettings(a *cache.Area) PenSettings {
 	var pen PenSettings
-	if data, ok := a.LoadRecord(penSettingsRecordName); !ok || json.Unmarshal(data, &pen) != nil {
+	if !a.LoadJSON(penSettingsRecordName, &pen) {
 		pen = PenSettings{Width: 1, HighlighterWidth: 1}
 	}
 	return clampPenSettings(pen)
 }
 
 func (svc *Service) savePenSettings(pen PenSettings) {
-	if data, err := json.Marshal(pen); err == nil {
-		_ = svc.device.DeviceCache().SaveRecordAsync(penSettingsRecordName, data) // on failure the change is lost at the next start
-	}
+	svc.device.DeviceCache().SaveJSON(penSettingsRecordName, pen)
 }
 
 const penSettingsRecordName = "pen-settings"

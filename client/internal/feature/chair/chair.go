@@ -39,7 +39,8 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	out.CanStartBreak = c.WouldCommandChangeState(meeting.PauseSitting{})
 	out.CanExtendBreak = s.Phase == meeting.Paused && c.WouldAcceptCommand(meeting.PauseSitting{})
 	out.CanEndBreak = c.WouldCommandChangeState(meeting.ResumeSitting{})
-	out.CanEndSitting = c.WouldCommandChangeState(meeting.EndSitting{})
+	out.CanEndSitting = c.WouldCommandChangeState(meeting.EndSitting{}) ||
+		s.AwaitsManualTally() && (out.CanStartBreak || out.CanEndBreak) // the refusal says what to do
 	out.CanUndoSittingOpening = c.WouldCommandChangeState(meeting.EndSitting{Undo: true})
 	out.CanCloseMeeting = c.WouldCommandChangeState(meeting.Close{})
 	out.ProjectorMode, out.CanSetProjectorMode, out.HasSeats = s.ProjectorView, c.WouldAcceptCommand(meeting.SetProjectorView{}), s.Seating.Shape != seating.NoSeatingPlan
@@ -131,7 +132,9 @@ func (c meetingContext) nextAgendaStep() Step {
 func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 	open := func(id meeting.ItemID) bool {
 		st := c.State.Items[id].State
-		return id != after && (st == meeting.Waiting || st == meeting.Suspended && !c.parentEndsWithSubItem(id, after))
+		goesOnInSubItem := after == "" && c.hasOpenSubItem(id, "") &&
+			slices.ContainsFunc(c.State.SubItems(id), func(x meeting.ItemID) bool { return c.State.Items[x].State != meeting.Waiting })
+		return id != after && (st == meeting.Waiting || st == meeting.Suspended && !goesOnInSubItem && !c.parentEndsWithSubItem(id, after))
 	}
 	at := slices.Index(c.State.Agenda, after)
 	for _, id := range slices.Concat(c.State.Agenda[at+1:], c.State.Agenda[:at+1]) {
@@ -145,9 +148,13 @@ func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 // parentEndsWithSubItem reports whether ending one sub-item would also finish its parent. id is the parent's ID and
 // last is the sub-item's ID. The result is true if the parent has no other unfinished sub-item.
 func (c meetingContext) parentEndsWithSubItem(id, last meeting.ItemID) bool {
-	return id == c.State.Items[last].Parent && !slices.ContainsFunc(c.State.SubItems(id), func(x meeting.ItemID) bool {
+	return id == c.State.Items[last].Parent && !c.hasOpenSubItem(id, last)
+}
+
+func (c meetingContext) hasOpenSubItem(id, except meeting.ItemID) bool {
+	return slices.ContainsFunc(c.State.SubItems(id), func(x meeting.ItemID) bool {
 		st := c.State.Items[x].State
-		return x != last && (st == meeting.Waiting || st == meeting.Suspended)
+		return x != except && (st == meeting.Waiting || st == meeting.Suspended)
 	})
 }
 
@@ -165,6 +172,7 @@ func (svc *Service) ConsoleView(meetingID string) ConsoleView {
 // question is shown, then a prepared amendment, and then any prepared vote.
 func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 	var posed, prepared Step
+	var posedAt time.Time
 	isUrgent := false
 	for _, v := range c.State.Contents[item].Votes {
 		st := Step{Item: item, Vote: v.ID, AwaitingServerAnswer: c.HasPendingVoteCommand(item, v.ID)}
@@ -183,14 +191,16 @@ func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 			return st
 		case v.WasAnnounced() || c.State.Contents[item].MatterOf(v).IsSettled():
 			continue
-		case v.State == meeting.QuestionDisplayed && posed.Kind == "":
-			st.Kind, st.LabelTranslationKey, st.command = StepOpenVote, "vote.chair.open", meeting.OpenVote{Item: item, Vote: v.ID}
+		case v.State == meeting.QuestionDisplayed && (posed.Kind == "" || !v.Plan.Manual && v.Posed.After(posedAt)): // as on the projector
+			st.Kind, st.LabelTranslationKey = StepOpenVote, "vote.chair.open"
+			st.command = meeting.OpenVote{Item: item, Vote: v.ID, PlanDigest: v.Plan.Digest()}
 			if v.Plan.Manual {
 				st.Kind, st.LabelTranslationKey, st.command = StepEnterTally, "vote.figures.enter", nil
 			}
-			posed = st
+			posed, posedAt = st, v.Posed
 		case v.State == meeting.Prepared && !isUrgent && (prepared.Kind == "" || comesFirst(v)):
-			st.Kind, st.LabelTranslationKey, st.command = StepShowVoteQuestion, "vote.chair.pose", meeting.PoseVote{Item: item, Vote: v.ID}
+			st.Kind, st.LabelTranslationKey = StepShowVoteQuestion, "vote.chair.pose"
+			st.command = meeting.PoseVote{Item: item, Vote: v.ID, PlanDigest: v.Plan.Digest()}
 			prepared, isUrgent = st, comesFirst(v)
 		}
 	}

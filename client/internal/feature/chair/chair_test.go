@@ -5,11 +5,14 @@ package chair
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/client/internal/feature/votes"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 func TestNextStepWalksThroughMeeting(t *testing.T) {
@@ -194,4 +197,46 @@ func TestRollCallCanStartRightAfterASitting(t *testing.T) {
 	if m.MustExecute("van", meeting.RecordPresence{As: attendance.Present}); !canCheckIn() {
 		t.Error("the secretary has started the roll call, but members cannot check in")
 	}
+}
+
+func TestNextSittingGoesOnInTheSubItem(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("3", 0)
+	for _, id := range []meeting.ItemID{"3-1", "3-2"} {
+		m.MustExecute("van", meeting.AddItem{ID: id, Parent: "3", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: string(id)}})
+	}
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	for _, id := range []meeting.ItemID{"3", "3-1", "3-2"} {
+		m.MustExecute("tuong", meeting.SetItemState{Item: id, To: meeting.Running})
+	}
+	m.MustExecute("tuong", meeting.EndSitting{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	if next := consoleView(m.View("tuong"), "m", m.Now).NextStep; next.Item != "3-2" {
+		t.Errorf("got %+v", next)
+	}
+}
+
+func TestProjectorAndNextStepFollowTheLatestOfTwoQuestions(t *testing.T) {
+	m := agendatest.NewSitting(t, agendatest.Size{People: 4, Items: 1})
+	item := agendatest.Item(0)
+	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+	plan.Question = "Thông qua?"
+	do := func(c meeting.Command, want meeting.VoteID) {
+		t.Helper()
+		m.Now = m.Now.Add(time.Minute)
+		m.MustExecute("tuong", c)
+		if got := votes.BuildVoteOnProjector(m.View("tuong"), "m", m.Now, item); want != "" && got.Vote != want {
+			t.Errorf("after %+v, the projector shows %s", c, got.Vote)
+		}
+	}
+	do(meeting.PrepareVote{Item: item, Vote: "a", Plan: plan}, "")
+	do(meeting.PrepareVote{Item: item, Vote: "b", Plan: plan}, "")
+	do(meeting.PoseVote{Item: item, Vote: "a"}, "a")
+	do(meeting.PoseVote{Item: item, Vote: "b"}, "b")
+	if next := consoleView(m.View("tuong"), "m", m.Now).NextStep; next.Vote != "b" {
+		t.Errorf("the next step is %+v", next)
+	}
+	do(meeting.EnterManualTally{Item: item, Vote: "a", Tally: poll.ManualTally{Counts: []int{1, 0, 0}, Cast: 1, Chairman: -1}}, "b")
+	do(meeting.AnnounceVote{Item: item, Vote: "a"}, "a")
 }

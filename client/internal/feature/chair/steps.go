@@ -3,7 +3,6 @@ package chair
 import (
 	"slices"
 
-	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -29,7 +28,7 @@ type itemProgress struct {
 	item                 meeting.ItemID
 	speaker, nextSpeaker meeting.PersonID
 	isAnswering          bool // the speaker was called to answer a question
-	hasQuestions         bool // a question of this item was not called yet
+	hasQuestions         bool // a question of this item is not answered yet
 	hadSpeeches          bool
 	isDecided            bool // a result was announced, or the conclusion was approved
 	isConcluded          bool // the conclusion was approved
@@ -97,7 +96,7 @@ func (c meetingContext) itemProgress() itemProgress {
 	if queue := content.Floor.Requests; len(queue) > 0 {
 		p.nextSpeaker = queue[0].Person
 	}
-	p.hasQuestions = slices.ContainsFunc(content.Floor.Questions, func(q floor.Question) bool { return q.State == floor.Asked })
+	p.hasQuestions = content.Floor.CountOpenQuestions() > 0
 	p.isAnswering = slices.ContainsFunc(content.Floor.Questions, content.Floor.IsBeingAnswered)
 	_, revision := content.Conclusion()
 	p.isConcluded = revision > 0 && !p.hasDraft

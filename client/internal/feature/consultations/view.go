@@ -115,6 +115,8 @@ type View struct {
 	// Documents were sent with the request. AnswerDocuments are the members' files, published at the end.
 	Documents, AnswerDocuments []agenda.DocumentRow
 	Members                    []Member // by precedence
+	// RecusedNames lists the members who are not asked because of a conflict of interest.
+	RecusedNames []string
 
 	// HasAnswered is true once the user has an answer that counts. Answer may be loaded a moment later.
 	IsSecretary, IsLeader, IsAsked, HasAnswered bool
@@ -158,6 +160,11 @@ func BuildView(c agenda.MeetingContext) View {
 	out.Answer, _ = s.Inboxes[c.Me].Answers.Find(c.Me, false)
 	out.LateAnswer, _ = s.Inboxes[c.Me].Answers.Find(c.Me, true)
 	out.Members, out.DiffersFromBody = buildMembers(c), s.DiffersFromBody(c.View.Roster, c.Now)
+	for _, r := range content.Recusals {
+		if s.People[r.Person].Member {
+			out.RecusedNames = append(out.RecusedNames, c.PersonName(r.Person))
+		}
+	}
 	if by := s.TakenOver.By; out.IsSecretary && by != "" && by != c.Me {
 		out.TakenOverBy, out.TakenOverAt = c.PersonName(by), s.TakenOver.At
 	}

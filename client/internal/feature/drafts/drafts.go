@@ -1,5 +1,5 @@
 // Package drafts saves text that the user has typed but not sent, so that the text survives a page reload, a closed tab
-// or an empty battery.
+// or an empty battery. It also keeps the text of queued commands that the server refuses.
 package drafts
 
 import (
@@ -88,21 +88,23 @@ func (t *draftStore) close() {
 type Service struct {
 	device device.Host
 
-	mu     sync.Mutex
-	drafts *draftStore
+	mu      sync.Mutex
+	drafts  *draftStore
+	refused []RefusedText
 }
 
 // New creates the service and registers its hooks with d.
 func New(d device.Host) *Service {
 	svc := &Service{device: d}
-	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, OnLoginEnd: svc.onLoginEnd})
+	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, OnLoginEnd: svc.onLoginEnd, OnCommandRefused: svc.onCommandRefused})
 	return svc
 }
 
 func (svc *Service) onLoginStart(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	svc.drafts = &draftStore{area: login.UserCache}
+	svc.drafts, svc.refused = &draftStore{area: login.UserCache}, nil
+	login.UserCache.LoadJSON(refusedRecord, &svc.refused)
 }
 
 func (svc *Service) onLoginEnd(login *device.Login) {

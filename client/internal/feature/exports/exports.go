@@ -5,7 +5,6 @@ package exports
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"io"
 	"sync"
@@ -70,8 +69,7 @@ func (svc *Service) CurrentExport() View {
 // LastDossier returns what the user entered for their last archive package on this device.
 func (svc *Service) LastDossier() (d protocol.Dossier) {
 	if login := svc.device.CurrentLogin(); login != nil {
-		data, _ := login.UserCache.LoadRecord(dossierRecordName)
-		_ = json.Unmarshal(data, &d) // without a record, the form starts empty
+		login.UserCache.LoadJSON(dossierRecordName, &d)
 	}
 	return d
 }
@@ -79,8 +77,7 @@ func (svc *Service) LastDossier() (d protocol.Dossier) {
 // CreateExport asks the server to check a request. Pass the result to SaveExport or WatchExport.
 func (svc *Service) CreateExport(request protocol.ExportRequest, done func(protocol.ExportStatus, error)) {
 	if login := svc.device.CurrentLogin(); login != nil && request.Kind == protocol.ExportArchive {
-		data, _ := json.Marshal(request.Dossier)                // it has only strings and a number
-		_ = login.UserCache.SaveRecord(dossierRecordName, data) // only a convenience
+		login.UserCache.SaveJSON(dossierRecordName, request.Dossier)
 	}
 	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.ExportStatus, error) {
 		return session.Fetch(ctx, s, protocol.CreateExport.With(request))

@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/drafts"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/shared/datefmt"
@@ -50,6 +51,8 @@ const (
 	SealOfficial
 	ScanOfficial
 	IssueOfficial
+	ReadOfficial // one row for all unread documents
+	RecoverText  // of a refused command
 	ReadAuditAlert
 	AcceptUnitDraft
 	ApproveExport
@@ -66,6 +69,7 @@ type Row struct {
 	Title, Source string
 	Due           time.Time // zero if there is no deadline
 	IsLate, IsNew bool
+	More          int // how many further subjects the row stands for
 
 	// The target. Each kind sets the fields that it needs. Meeting may be the ID of a poll.
 	Meeting  string
@@ -75,6 +79,7 @@ type Row struct {
 	Document meeting.DocumentID
 	Official officialdocs.InboxEntry
 	Room     string
+	Refused  drafts.RefusedText
 }
 
 // Sources holds the view models of one user.
@@ -85,14 +90,25 @@ type Sources struct {
 	Submissions []admin.SubmissionDueRow
 	Tasks       tasks.Board
 	Official    []officialdocs.InboxEntry
+	Unread      []officialdocs.InboxEntry
+	Refused     []drafts.RefusedText
 }
 
 // Build returns the rows: late ones first, then by due date, then those without one. Equal rows keep their order.
 func Build(s Sources) []Row {
-	rows := slices.Concat(s.roleRows(), s.officialRows(), s.pollRows(), s.meetingRows(), s.submissionRows(), s.taskRows(), s.updateRows())
+	rows := slices.Concat(s.refusedRows(), s.roleRows(), s.officialRows(), s.pollRows(), s.meetingRows(), s.submissionRows(), s.taskRows(),
+		s.updateRows())
 	rank := func(r Row) int { return slices.Index([]bool{r.IsLate, !r.Due.IsZero(), true}, true) }
 	slices.SortStableFunc(rows, func(a, b Row) int { return cmp.Or(rank(a)-rank(b), a.Due.Compare(b.Due)) })
 	return rows
+}
+
+func (s Sources) refusedRows() (out []Row) {
+	for _, t := range s.Refused {
+		firstLine, _, _ := strings.Cut(t.Text, "\n")
+		out = append(out, Row{Kind: RecoverText, Title: firstLine, Refused: t})
+	}
+	return out
 }
 
 func (s Sources) roleRows() (out []Row) {
@@ -214,6 +230,9 @@ func taskRow(t *tasks.TaskRow) Row {
 }
 
 func (s Sources) updateRows() (out []Row) {
+	if len(s.Unread) > 0 {
+		out = append(out, Row{Kind: ReadOfficial, Source: s.Unread[0].MeetingTitle, IsNew: true, Official: s.Unread[0], More: len(s.Unread) - 1})
+	}
 	for _, e := range s.Updates {
 		row := Row{Kind: ReadDocument, Title: e.Document.Title, Source: e.MeetingTitle, IsNew: true,
 			Meeting: e.MeetingID, Item: e.Item, Document: e.Document.ID}

@@ -19,6 +19,7 @@ type InboxEntry struct {
 	IsExternal, IsNew bool
 
 	until time.Time
+	hash  string
 }
 
 // Inbox lists the documents of this room that need the user's action, the latest meeting first. It uses the meeting
@@ -38,6 +39,37 @@ func (svc *Service) Issued() []InboxEntry {
 	return out
 }
 
+// readRecord is the record in the user's cache that holds Service.readHashes.
+const readRecord = "read-official"
+
+// Unread returns those of Issued that are new and were not opened on this device. It omits a participant's invitation and
+// request for opinions, which ask for an answer instead.
+func (svc *Service) Unread() []InboxEntry {
+	issued := svc.Issued()
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	return slices.DeleteFunc(issued, func(e InboxEntry) bool {
+		asks := !e.IsExternal && (e.Ref.Type == official.Invitation || e.Ref.Type == official.OpinionRequest)
+		return !e.IsNew || e.Step != official.StepRead || asks || slices.Contains(svc.readHashes, e.hash)
+	})
+}
+
+// MarkRead removes entries from Unread.
+func (svc *Service) MarkRead(entries []InboxEntry) {
+	const maxReadHashes = 200 // far more than an office issues while a document is new
+	login := svc.device.CurrentLogin()
+	if len(entries) == 0 || login == nil {
+		return
+	}
+	svc.mu.Lock()
+	for _, e := range entries {
+		svc.readHashes = append(svc.readHashes[max(0, len(svc.readHashes)+1-maxReadHashes):], e.hash)
+	}
+	login.UserCache.SaveJSON(readRecord, svc.readHashes)
+	svc.mu.Unlock()
+	svc.device.MarkChanged()
+}
+
 func (svc *Service) entries(needAction bool) []InboxEntry {
 	v := svc.device.SessionView()
 	return buildEntries(v, v.Now(svc.device.Now()), needAction)
@@ -51,7 +83,7 @@ func buildEntries(v session.View, now time.Time, needAction bool) (out []InboxEn
 				if n.Step.NeedsAction() != needAction || needAction && n.HasExpired(now) || v.Roster.ErasedFiles[n.Hash] {
 					continue
 				}
-				e := InboxEntry{MeetingTitle: m.Title, IsExternal: i == 0, IsNew: !needAction && now.Before(n.Until), until: n.Until,
+				e := InboxEntry{MeetingTitle: m.Title, IsExternal: i == 0, IsNew: !needAction && now.Before(n.Until), until: n.Until, hash: n.Hash,
 					Row: Row{Target: Target{Meeting: m.ID, Ref: n.Ref()}, Subject: n.Subject,
 						State: n.State, Step: n.Step, Returned: n.Returned, Number: n.Number.Text(n.Symbol), Date: n.Number.Day()}}
 				if n.Step == official.StepComment {

@@ -11,6 +11,7 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -25,6 +26,7 @@ import (
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
+	"phonghop/shared/replica"
 )
 
 // Service provides the views and actions of official documents. It is safe for concurrent use.
@@ -34,6 +36,7 @@ type Service struct {
 	mu          sync.Mutex
 	cached      *cachedStatus // of the document that was viewed last, or nil
 	submissions map[Target]*submissionCheck
+	readHashes  []string // of the new issued documents that the user has opened on this device
 }
 
 // cachedStatus holds the facts about a document that only the server knows.
@@ -52,13 +55,25 @@ type cachedStatus struct {
 // New creates the service and registers its hooks with d.
 func New(d device.Host) *Service {
 	svc := &Service{device: d, submissions: map[Target]*submissionCheck{}}
-	d.AddHooks(device.FeatureHooks{OnLoginStart: func(*device.Login) {
-		svc.mu.Lock()
-		defer svc.mu.Unlock()
-		svc.cached = nil
-		clear(svc.submissions)
-	}})
+	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, OnCommandRefused: svc.onCommandRefused})
 	return svc
+}
+
+func (svc *Service) onLoginStart(login *device.Login) {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	svc.cached, svc.readHashes = nil, nil
+	clear(svc.submissions)
+	login.UserCache.LoadJSON(readRecord, &svc.readHashes)
+}
+
+// onCommandRefused gives a queued command the same message as one that is refused at once.
+func (svc *Service) onCommandRefused(r replica.RefusedCommand) (handled bool) {
+	code := specificCodes[meeting.Refusal{Code: meeting.Code(r.Code), What: r.What}]
+	if handled = code != "" && r.Command != nil && strings.HasPrefix(r.Command.Kind(), "official."); handled {
+		svc.device.PostNotice(device.UserNotice{ErrorCode: code})
+	}
+	return handled
 }
 
 func (svc *Service) meetingContext(meetingID string) agenda.MeetingContext {
@@ -79,7 +94,8 @@ func (svc *Service) Rows(meetingID string) []Row {
 }
 
 // Document returns the view of one document. Whenever the document has changed, it fetches the remarks and the other
-// facts that only the server knows, and the device notifies its subscribers when they arrive.
+// facts that only the server knows, and the device notifies its subscribers when they arrive. It marks an issued
+// document as read.
 func (svc *Service) Document(meetingID string, ref meeting.OfficialRef) View {
 	c := svc.meetingContext(meetingID)
 	known, fetch := svc.lookUpStatus(c, ref)
@@ -101,6 +117,7 @@ func (svc *Service) Document(meetingID string, ref meeting.OfficialRef) View {
 			return session.Fetch(ctx, s, protocol.GetOfficialStatus.At(meetingID, string(ref.Type)).ForDocument(ref))
 		})
 	}
+	svc.MarkRead(slices.DeleteFunc(svc.Unread(), func(e InboxEntry) bool { return e.Meeting != meetingID || e.Ref != ref }))
 	out := BuildView(c, ref, known.status)
 	out.StatusErrorCode = known.errorCode
 	return out

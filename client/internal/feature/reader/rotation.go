@@ -1,7 +1,6 @@
 package reader
 
 import (
-	"encoding/json"
 	"maps"
 )
 
@@ -17,8 +16,8 @@ func (svc *Service) DocumentRotation(hash string) int {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	if svc.quarterTurnsByHash == nil {
-		svc.quarterTurnsByHash = map[string]int{}
-		if data, ok := svc.device.DeviceCache().LoadRecord(rotationsRecordName); ok && json.Unmarshal(data, &svc.quarterTurnsByHash) != nil || len(svc.quarterTurnsByHash) > maxSavedRotations || svc.quarterTurnsByHash == nil {
+		isLoaded := svc.device.DeviceCache().LoadJSON(rotationsRecordName, &svc.quarterTurnsByHash)
+		if !isLoaded || len(svc.quarterTurnsByHash) > maxSavedRotations || svc.quarterTurnsByHash == nil {
 			svc.quarterTurnsByHash = map[string]int{}
 		}
 	}
@@ -40,8 +39,6 @@ func (svc *Service) RotateDocument(hash string) {
 	}
 	rotations := maps.Clone(svc.quarterTurnsByHash)
 	svc.mu.Unlock()
-	if data, err := json.Marshal(rotations); err == nil {
-		_ = svc.device.DeviceCache().SaveRecordAsync(rotationsRecordName, data) // on failure the rotation is lost at the next start
-	}
+	svc.device.DeviceCache().SaveJSON(rotationsRecordName, rotations)
 	svc.device.MarkChanged()
 }

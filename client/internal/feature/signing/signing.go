@@ -108,7 +108,7 @@ func (svc *Service) choiceRecordName(role official.SignerRole) string {
 
 // LastChoice returns how the signed-in person last signed in a role on this device, or the zero Choice.
 func (svc *Service) LastChoice(role official.SignerRole) (c Choice) {
-	if data, ok := svc.device.DeviceCache().LoadRecord(svc.choiceRecordName(role)); ok && json.Unmarshal(data, &c) != nil {
+	if !svc.device.DeviceCache().LoadJSON(svc.choiceRecordName(role), &c) {
 		return Choice{}
 	}
 	return c

@@ -208,10 +208,10 @@ func (svc *Service) EndSpeech(meetingID string, person meeting.PersonID) error {
 // SetSpeechTimeLimit sets, on this device, the limit for later speeches. 0 means no limit.
 func (svc *Service) SetSpeechTimeLimit(meetingID string, limit time.Duration) {
 	svc.mu.Lock()
-	if svc.speechLimitByMeeting == nil {
-		svc.speechLimitByMeeting = map[string]time.Duration{}
+	if svc.login != nil {
+		svc.speechLimitByMeeting[meetingID] = limit
+		svc.login.UserCache.SaveJSON(speechLimitRecord, svc.speechLimitByMeeting)
 	}
-	svc.speechLimitByMeeting[meetingID] = limit
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
 }

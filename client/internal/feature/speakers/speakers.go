@@ -3,7 +3,6 @@
 package speakers
 
 import (
-	"encoding/json"
 	"sync"
 	"time"
 
@@ -25,8 +24,11 @@ type Service struct {
 	login            *device.Login
 }
 
-// refusedRecord is the record in the user's cache that holds Service.refusedByMeeting.
-const refusedRecord = "refused-questions"
+// Records in the user's cache that hold the maps of Service.
+const (
+	speechLimitRecord = "speech-limits"
+	refusedRecord     = "refused-questions"
+)
 
 // New creates the service and registers its hooks with d.
 func New(d device.Host) *Service {
@@ -38,17 +40,15 @@ func New(d device.Host) *Service {
 func (svc *Service) onLoginStart(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	svc.speechLimitByMeeting = nil
-	svc.login, svc.refusedByMeeting = login, map[string][]meeting.AskQuestion{}
-	data, _ := login.UserCache.LoadRecord(refusedRecord)
-	_ = json.Unmarshal(data, &svc.refusedByMeeting) // usually there is no record
+	svc.login, svc.speechLimitByMeeting, svc.refusedByMeeting = login, map[string]time.Duration{}, map[string][]meeting.AskQuestion{}
+	login.UserCache.LoadJSON(speechLimitRecord, &svc.speechLimitByMeeting)
+	login.UserCache.LoadJSON(refusedRecord, &svc.refusedByMeeting)
 }
 
 // saveRefused replaces a meeting's refused questions. The caller holds mu.
 func (svc *Service) saveRefused(meetingID string, questions []meeting.AskQuestion) {
 	svc.refusedByMeeting[meetingID] = questions
-	data, _ := json.Marshal(svc.refusedByMeeting)                // cannot fail for strings and integers
-	_ = svc.login.UserCache.SaveRecordAsync(refusedRecord, data) // after a failure they are still in memory
+	svc.login.UserCache.SaveJSON(refusedRecord, svc.refusedByMeeting) // after a failure they are still in memory
 }
 
 // codeQuestionTooLate is the error code for a question that reached the server when it no longer accepted any.

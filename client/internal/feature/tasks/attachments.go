@@ -126,6 +126,18 @@ func (svc *Service) SendStep(stepKey string, send func(files []task.File) error)
 	return false, err
 }
 
+// HasWaitingStep reports whether a step will be sent after its uploads. Signing out or closing the program abandons it.
+func (svc *Service) HasWaitingStep() bool {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	for _, p := range svc.attachmentsByStepKey {
+		if p.send != nil {
+			return true
+		}
+	}
+	return false
+}
+
 // CancelSendStep cancels the automatic sending of a step that is waiting for its uploads.
 func (svc *Service) CancelSendStep(stepKey string) {
 	svc.mu.Lock()

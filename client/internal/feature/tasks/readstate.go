@@ -1,7 +1,6 @@
 package tasks
 
 import (
-	"encoding/json"
 	"maps"
 	"slices"
 	"sync"
@@ -53,7 +52,7 @@ func (m *seenTaskTracker) newSeenPredicate(login *device.Login, v session.View, 
 	defer m.mu.Unlock()
 	if m.login != login {
 		m.login, m.saved = login, savedReadState{}
-		if data, ok := login.UserCache.LoadRecord(readStateRecordName); !ok || json.Unmarshal(data, &m.saved) != nil || m.saved.Since.IsZero() {
+		if !login.UserCache.LoadJSON(readStateRecordName, &m.saved) || m.saved.Since.IsZero() {
 			m.saved = savedReadState{Since: now}
 			m.runAsync(m.save)
 		}
@@ -90,9 +89,7 @@ func (m *seenTaskTracker) markSeen(t task.Task, tasks task.List) {
 func (m *seenTaskTracker) save() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if data, err := json.Marshal(m.saved); err == nil {
-		_ = m.login.UserCache.SaveRecordAsync(readStateRecordName, data)
-	}
+	m.login.UserCache.SaveJSON(readStateRecordName, m.saved)
 }
 
 // MarkTaskSeen records that the user has seen the task's current state.

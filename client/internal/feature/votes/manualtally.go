@@ -11,11 +11,12 @@ import (
 // ManualTallyView is the form for entering a manual count of hands or paper ballots.
 type ManualTallyView struct {
 	agenda.VoteRef
-	Question string
-	Method   poll.Method
-	Mode     poll.Mode
-	Choices  []Choice
-	Grades   []Choice // for the Grade method
+	PlanDigest string // see meeting.VotePlan.Digest
+	Question   string
+	Method     poll.Method
+	Mode       poll.Mode
+	Choices    []Choice
+	Grades     []Choice // for the Grade method
 	// PresentCount is the number of voters who are present. The count entered in the form may not exceed this number.
 	PresentCount int
 	// LeftCount is how many of these have left since the question was displayed.
@@ -41,7 +42,8 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 	}
 	status := svc.fetchedStatus(ref)
 	roll, p := mc.State.RollForManualTally(ref.Item, v), v.Plan.Poll
-	form = ManualTallyView{VoteRef: ref, Question: v.Plan.Question, Method: p.Method, Mode: p.Mode, Choices: mc.buildChoices(p.Options), Grades: mc.buildChoices(p.Grades), PresentCount: roll.CountVotersPresent(),
+	form = ManualTallyView{VoteRef: ref, PlanDigest: v.Plan.Digest(), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
+		Choices: mc.buildChoices(p.Options), Grades: mc.buildChoices(p.Grades), PresentCount: roll.CountVotersPresent(),
 		MaxSelectedOptions: max(1, p.MaxChoices), IsCorrection: v.State == meeting.Announced,
 		NeedsChairmanVote: p.Rule.ChairmanBreaksTie() && p.Mode != poll.Secret && roll.MayVote(roll.Chairman)}
 	for _, who := range roll.Voters {

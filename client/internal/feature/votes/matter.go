@@ -15,8 +15,9 @@ type VoteInMatter struct {
 	Kind          meeting.VoteKind
 	EarlierRounds int
 	// IsManual is true for a show of hands or paper ballots.
-	IsManual bool
-	Recounts int // see meeting.Voting
+	IsManual   bool
+	Recounts   int    // see meeting.Voting
+	PlanDigest string // see meeting.VotePlan.Digest
 	// TextTitle and TextVersion name the document that is or would now be voted on. TextTitle is "" if there is none.
 	TextTitle   string
 	TextVersion int
@@ -31,6 +32,8 @@ type VoteInMatter struct {
 	AbsentTellerNames []string
 	// AwaitsAmendedText is true for an announced amendment while its draft must be replaced before it can be adopted.
 	AwaitsAmendedText bool
+	// NeedsItemRestart is true for an unopened vote of an item that the room has left.
+	NeedsItemRestart bool
 	// RecusedNames lists those who have a conflict of interest.
 	RecusedNames []string
 	// CanAnnul is true even if later votes prevent it, so that the refusal can explain the next step.
@@ -44,13 +47,15 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll p
 	isAnnounced := v.State == meeting.Announced
 	out.VoteInMatter = VoteInMatter{Kind: v.Plan.Kind, EarlierRounds: v.EarlierRounds, Elected: m.ElectedAfter(v.ID),
 		TextTitle: doc.Title, TextVersion: cmp.Or(v.TextVersion, doc.LatestVersion().Number), IsReplaced: isAnnounced && !m.Counts(v.ID),
-		IsManual: v.IsManual(), Recounts: v.Recounts, HeadTeller: v.HeadTeller,
+		IsManual: v.IsManual(), Recounts: v.Recounts, PlanDigest: v.Plan.Digest(), HeadTeller: v.HeadTeller,
 		CanAnnul: isAnnounced && c.State.MayChair(c.Me) && c.State.Phase != meeting.Closed}
 	out.CanAppointTellers = (v.Plan.Poll.Mode == poll.Secret || v.Plan.Kind == meeting.Election || out.IsManual) &&
 		!v.State.IsVoid() && c.State.Phase != meeting.Draft && c.WouldAcceptCommand(meeting.AppointTellers{Item: item, Vote: v.ID})
 	out.AwaitsAmendedText = isAnnounced && c.awaitsAmendedText(item, v.Plan)
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
 		out.Obstacle = c.openingObstacle(item, v)
+		state := c.State.Items[item].State
+		out.NeedsItemRestart = !v.Plan.InAdvance && c.State.Phase != meeting.Closed && (state == meeting.Done || state == meeting.Suspended)
 	}
 	for _, r := range roll.Recused {
 		out.RecusedNames = append(out.RecusedNames, c.PersonName(r.Person))

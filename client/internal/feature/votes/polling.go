@@ -365,7 +365,7 @@ func (c meetingContext) pickVoteForProjector(item meeting.ItemID) *VoteOnProject
 		case meeting.AcceptingBallots:
 			return c.buildVoteOnProjector(item, v)
 		case meeting.QuestionDisplayed, meeting.PollClosed, meeting.Tallied, meeting.Announced, meeting.Annulled:
-			if found == nil || !v.WasAnnounced() || found.WasAnnounced() && v.Order >= found.Order {
+			if found == nil || wasShownAfter(v, *found) {
 				found = &c.State.Contents[item].Votes[i]
 			}
 		}
@@ -374,6 +374,20 @@ func (c meetingContext) pickVoteForProjector(item meeting.ItemID) *VoteOnProject
 		return nil
 	}
 	return c.buildVoteOnProjector(item, *found)
+}
+
+// wasShownAfter reports whether the room last saw v after other, which comes before v in the item's list.
+func wasShownAfter(v, other meeting.Voting) bool {
+	shownAt := func(v meeting.Voting) time.Time {
+		if v.IsManual() { // entering the counts shows nothing new
+			return cmp.Or(v.AnnouncedAt, v.Posed, v.Opened)
+		}
+		return cmp.Or(v.AnnouncedAt, v.Opened, v.Posed)
+	}
+	if order := shownAt(v).Compare(shownAt(other)); order != 0 {
+		return order > 0
+	}
+	return !v.WasAnnounced() || other.WasAnnounced() && v.Order >= other.Order
 }
 
 func (c meetingContext) buildVoteOnProjector(item meeting.ItemID, v meeting.Voting) *VoteOnProjector {

@@ -99,9 +99,9 @@ func ServicesFromController(c *controller.Controller) Services {
 	return Services{
 		Shell:    shell.Services{Device: c.Device, Agenda: c.Agenda, Chair: c.Chair, Drafts: c.Drafts},
 		SignIn:   signinscreen.Services{Device: c.Device},
-		Settings: settingsscreen.Services{Device: c.Device, Agenda: c.Agenda, Accounts: c.RoomAdmin, Votes: c.Votes},
+		Settings: settingsscreen.Services{Device: c.Device, Agenda: c.Agenda, Accounts: c.RoomAdmin, Votes: c.Votes, Tasks: c.Tasks},
 		Home: homescreen.Services{Device: c.Device, Agenda: c.Agenda, Search: c.Reader, Admin: c.MeetingAdmin,
-			Tasks: c.Tasks, Polls: c.Consultations, Official: c.Official},
+			Tasks: c.Tasks, Polls: c.Consultations, Official: c.Official, Drafts: c.Drafts},
 		Agenda: agendascreen.Services{Device: c.Device, Agenda: c.Agenda, Chair: c.Chair, Speakers: c.Speakers,
 			RollCall: c.RollCall, Requests: c.Requests},
 		Attendance:      attendancescreen.Services{Commands: c.Device, RollCall: c.RollCall},

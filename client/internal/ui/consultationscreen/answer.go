@@ -38,13 +38,13 @@ type answerForm struct {
 	marks      []int
 	remarks    []*input.TextField
 	draft      *pane.Draft
-	savedMarks *input.TextField // never shown; it puts marks into the draft
+	savedState *input.TextField // never shown; it puts marks and file into the draft
 	file       secretariat.AnswerFile
 	fileUpload admin.Upload // for its warnings
 	problem    string       // why the answer was not sent
 }
 
-// newAnswerForm starts from an earlier answer, which may be zero. The text and choices are saved as a draft. Sending does
+// newAnswerForm starts from an earlier answer, which may be zero. The text, choices and file are saved as a draft. Sending does
 // not delete that draft, so the text survives a refusal by the server.
 func newAnswerForm(v *page, earlier secretariat.Answer) *answerForm {
 	f := &answerForm{page: v, file: earlier.File}
@@ -56,16 +56,16 @@ func newAnswerForm(v *page, earlier secretariat.Answer) *answerForm {
 		}
 		f.marks, f.remarks = append(f.marks, mark), append(f.remarks, field)
 	}
-	f.savedMarks = input.NewTextField("", "")
-	f.saveMarks()
-	f.draft = pane.NewDraft(v.Shell.Drafts, "consultation/answer/"+v.id, append(slices.Clip(f.remarks), f.savedMarks)...)
-	_ = json.Unmarshal([]byte(f.savedMarks.Text()), &f.marks) // written by saveMarks
+	f.savedState, v.newestForm = input.NewTextField("", ""), f
+	f.saveState()
+	f.draft = pane.NewDraft(v.Shell.Drafts, "consultation/answer/"+v.id, append(slices.Clip(f.remarks), f.savedState)...)
+	_ = json.Unmarshal([]byte(f.savedState.Text()), &[]any{&f.marks, &f.file}) // written by saveState
 	return f
 }
 
-func (f *answerForm) saveMarks() {
-	data, _ := json.Marshal(f.marks) // cannot fail for integers
-	f.savedMarks.SetText(string(data))
+func (f *answerForm) saveState() {
+	data, _ := json.Marshal([]any{f.marks, f.file}) // cannot fail for integers and strings
+	f.savedState.SetText(string(data))
 }
 
 func (f *answerForm) model() any {
@@ -78,6 +78,7 @@ func (f *answerForm) model() any {
 func (f *answerForm) change(apply func()) {
 	f.problem = ""
 	apply()
+	f.saveState()
 	f.page.Shell.Update()
 }
 
@@ -92,7 +93,7 @@ func (f *answerForm) build() []fyne.CanvasObject {
 		labels = append(labels, option.LabelPhrase().Render(i18n.T))
 	}
 	for n, q := range v.view.Questions {
-		out = append(out, questionText(n, q), input.NewChoice(labels, f.marks[n], func(i int) { f.change(func() { f.marks[n] = i; f.saveMarks() }) }))
+		out = append(out, questionText(n, q), input.NewChoice(labels, f.marks[n], func(i int) { f.change(func() { f.marks[n] = i }) }))
 		if f.marks[n] >= 0 {
 			f.remarks[n].SetLabel(i18n.T(remarkLabelKeys[choices[f.marks[n]].Side]))
 			out = append(out, f.remarks[n])
@@ -122,7 +123,12 @@ func (f *answerForm) upload(files []admin.File) {
 		return
 	}
 	f.page.Consultations.UploadAnswerFile(f.page.id, files[0], func(file secretariat.AnswerFile, upload admin.Upload) {
-		mainthread.DoAfterTap(func() { f.change(func() { f.file, f.fileUpload = file, upload }) })
+		mainthread.DoAfterTap(func() {
+			if newest := f.page.newestForm; newest.page.id == f.page.id { // the user may have left the page and come back
+				f = newest
+			}
+			f.change(func() { f.file, f.fileUpload = file, upload })
+		})
 	})
 	f.page.Shell.Update()
 }

@@ -26,6 +26,8 @@ type Area struct {
 	// OpenEditor and OpenSignDialog are nil if this device lacks that screen.
 	OpenEditor     func(id string)
 	OpenSignDialog func(id string, target protocol.SigningTarget, title string)
+
+	newestForm *answerForm // gets the file of an upload that outlasts its form
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.

@@ -3,6 +3,7 @@ package consultationscreen
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -145,6 +146,9 @@ func (v *page) buildHeader() (out []fyne.CanvasObject) {
 	}
 	if c.Rule.SilenceIsConsent {
 		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T("vote.silence.warning")+".", "", nil))
+	}
+	if len(c.RecusedNames) > 0 {
+		out = append(out, widget.NewText(i18n.T("vote.chair.recused", strings.Join(c.RecusedNames, ", ")), widget.StyleBody))
 	}
 	if c.TakenOverBy != "" {
 		out = append(out, secondaryText(i18n.T("takeover.told", c.TakenOverBy, datefmt.Date(c.TakenOverAt.Local()))))

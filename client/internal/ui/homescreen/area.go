@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/drafts"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/tasks"
@@ -59,6 +60,12 @@ type Services struct {
 	Official interface {
 		Inbox() []officialdocs.InboxEntry
 		Issued() []officialdocs.InboxEntry
+		Unread() []officialdocs.InboxEntry
+		MarkRead([]officialdocs.InboxEntry)
+	}
+	Drafts interface {
+		RefusedTexts() []drafts.RefusedText
+		DiscardRefusedText(id string)
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/feature/inbox"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -49,6 +50,8 @@ var inboxKinds = [inbox.KindCount]struct {
 	inbox.SealOfficial:      {icons.FilePenLine, "inbox.seal_official", openOfficial},
 	inbox.ScanOfficial:      {icons.FilePenLine, "inbox.scan_official", openOfficial},
 	inbox.IssueOfficial:     {icons.FilePenLine, "inbox.issue_official", openOfficial},
+	inbox.ReadOfficial:      {icons.FileText, "inbox.read_official", openUnread},
+	inbox.RecoverText:       {icons.Undo2, "inbox.recover_text", showRefusedText},
 	inbox.ReadAuditAlert:    {icons.Eye, "inbox.read_audit_alert", openAuditLog},
 	inbox.AcceptUnitDraft:   {icons.Calendar, "inbox.accept_unit_draft", func(a *Area, r inbox.Row) { a.OpenAgenda(r.Meeting) }},
 	inbox.ApproveExport:     {icons.Download, "inbox.approve_export", func(a *Area, _ inbox.Row) { a.OpenExportRequests() }},
@@ -69,6 +72,29 @@ func askToJoinRoom(a *Area, r inbox.Row) {
 	dialog.WithFooter(widget.NewButton(i18n.T("join_room.decline"), widget.ButtonTinted, answer(protocol.DeclineRoomRequest)).WithDoubleTapGuard(),
 		widget.NewButton(i18n.T("join_room.accept"), widget.ButtonFilled, answer(protocol.AcceptRoomRequest)).WithDoubleTapGuard())
 	dialog.ShowOn(a.Shell.Window.Canvas())
+}
+
+// showRefusedText shows why a text was not accepted, and lets the user copy it. Closing the dialog keeps the text.
+func showRefusedText(a *Area, r inbox.Row) {
+	dialog := widget.NewDialog(widget.NewScroll(widget.Column(18, widget.NewText(i18n.T("inbox.recover_text"), widget.StyleHeading),
+		widget.NewText(i18n.T("inbox.recover_help", i18n.Refusal(r.Refused.Code)), widget.StyleSecondary),
+		pane.Paragraphs(r.Refused.Text, widget.StyleBody))), 600)
+	discard := widget.NewButton(i18n.T("common.delete"), widget.ButtonTinted, func() {
+		dialog.Hide()
+		a.Drafts.DiscardRefusedText(r.Refused.ID)
+	})
+	dialog.WithFooter(discard.WithDoubleTapGuard(), widget.NewButton(i18n.T("reader.copy"), widget.ButtonFilled, func() {
+		dialog.Hide()
+		input.CopyText(r.Refused.Text)
+		a.Shell.ShowToast(i18n.T("desk.copied"))
+	}))
+	dialog.ShowOn(a.Shell.Window.Canvas())
+}
+
+func openUnread(a *Area, r inbox.Row) {
+	if a.Official.MarkRead(a.Official.Unread()); r.More == 0 || !a.Shell.OpenPlace(shell.PlaceDocuments) {
+		openOfficial(a, r)
+	}
 }
 
 func openUnits(a *Area, _ inbox.Row)         { a.OpenAdministration("invitation") }
@@ -98,7 +124,8 @@ func openInvitation(a *Area, r inbox.Row) {
 // Inbox returns what waits for the user, except the steps for which this program has no screen.
 func (a *Area) Inbox(meetings agenda.MeetingsView) []inbox.Row {
 	rows := inbox.Build(inbox.Sources{Meetings: meetings, Updates: a.Agenda.Updates(), Polls: a.Polls.Register().Rows,
-		Submissions: a.requestedSubmissions(), Tasks: a.Tasks.Board(), Official: a.Official.Inbox()})
+		Submissions: a.requestedSubmissions(), Tasks: a.Tasks.Board(), Official: a.Official.Inbox(), Unread: a.Official.Unread(),
+		Refused: a.Drafts.RefusedTexts()})
 	return slices.DeleteFunc(rows, func(r inbox.Row) bool {
 		return (r.Kind == inbox.NameAttendees || r.Kind == inbox.ReadAuditAlert || r.Kind == inbox.SetUpOffice) && a.OpenAdministration == nil ||
 			r.Kind == inbox.ApproveExport && a.OpenExportRequests == nil
@@ -114,6 +141,9 @@ func (a *Area) inboxCards(rows []inbox.Row, today time.Time) (out []fyne.CanvasO
 		kind, data := inboxKinds[r.Kind], widget.CardData{ClampsTitle: true, Chips: inboxChips(r, today), ChipsBelow: a.Shell.IsCompact()}
 		if r.Official.Meeting != "" {
 			r.Title, data.Subtitle = display.OfficialName(r.Official.Row), r.Source // only the meeting distinguishes two minutes
+		}
+		if r.More > 0 {
+			r.Title = i18n.N("inbox.documents", r.More+1)
 		}
 		if data.Title = i18n.Join(": ", i18n.T(kind.verbKey), r.Title); !a.Shell.IsCompact() {
 			data.Badge.Icon, data.Subtitle, data.ShowChevron = kind.icon, r.Source, true

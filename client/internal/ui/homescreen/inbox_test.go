@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/drafts"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -46,6 +47,14 @@ func officialCase(title string, step official.Step) inboxCase {
 	return inboxCase{title, "*reportscreen.officialPage", func(f *screentest.Fake, waits bool) {
 		target := officialdocs.Target{Meeting: "m", Ref: meeting.OfficialRef{Type: official.Minutes}}
 		f.Official.Entries = []officialdocs.InboxEntry{{Row: officialdocs.Row{Target: target, Step: either(waits, step, official.StepWait)}}}
+	}}
+}
+
+func unreadCase(title, opens string, count int) inboxCase {
+	return inboxCase{title, opens, func(f *screentest.Fake, waits bool) {
+		if target := (officialdocs.Target{Meeting: "m", Ref: meeting.OfficialRef{Type: official.Minutes}}); waits { // opening removes them
+			f.Official.UnreadEntries = slices.Repeat([]officialdocs.InboxEntry{{Row: officialdocs.Row{Target: target}}}, count)
+		}
 	}}
 }
 
@@ -94,6 +103,11 @@ var inboxCases = []inboxCase{
 	{"Tiếp nhận dự thảo", "*agendascreen.Page", func(f *screentest.Fake, waits bool) {
 		f.MeetingsView.CanCreate, f.MeetingsView.Upcoming[0].IsUnitDraft = waits, true // its author does not get the row
 	}},
+	{"Nội dung không được ghi nhận: Sửa số liệu", "dialog", func(f *screentest.Fake, waits bool) {
+		f.Refused = either(waits, []drafts.RefusedText{{Code: string(meeting.BadState), Text: "Sửa số liệu\nở mục 2"}}, nil)
+	}},
+	unreadCase("Xem văn bản mới ban hành: Biên bản", "*reportscreen.officialPage", 1),
+	unreadCase("Xem văn bản mới ban hành: 3 văn bản", "*reportscreen.registerPage", 3),
 	pollCase("Cho ý kiến: X", meeting.StageOpen, ""),
 	pollCase("Duyệt phiếu lấy ý kiến: X", meeting.StageSubmitted, meeting.Chair),
 	pollCase("Sửa phiếu lấy ý kiến: X", meeting.StageReturned, meeting.Secretary),

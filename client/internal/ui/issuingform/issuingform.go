@@ -31,6 +31,7 @@ type Editor struct {
 	lines         []capacityFields
 	recipients    []recipientFields
 	recipientList *pane.Component
+	needsSymbol   bool
 }
 
 type capacityFields struct {
@@ -67,7 +68,7 @@ func (c choice[T]) value() (v T) {
 // New adds the fields for a value to f, and sets its NonTextControlValues and ValidateAcrossFields. The caller opens
 // the form with Objects, and reads Value in its Save.
 func New(f *form.Form, room roster.State, kind official.Kind, value org.Issuing) *Editor {
-	e := &Editor{form: f, room: room, recipientList: pane.NewComponent()}
+	e := &Editor{form: f, room: room, recipientList: pane.NewComponent(), needsSymbol: kind.IsNumbered()}
 	issuers := slices.DeleteFunc(room.Org.Descendants(""), func(id org.UnitID) bool { return !room.Org.Units[id].IsIssuer() && id != value.Issuer })
 	e.issuer = newChoice("issuer.issuer", issuers, value.Issuer, func(id org.UnitID) dropdown.Option { return e.option(org.Recipient{Unit: id}) })
 	e.symbol = f.AddInput(i18n.T("issuer.symbol"), i18n.T("issuer.symbol_hint"), value.Symbol, false, org.MaxSymbol)
@@ -221,6 +222,8 @@ func (e *Editor) validate() bool {
 	switch own := e.lines[len(e.lines)-1].title; {
 	case e.issuer.value() == "":
 		e.form.ShowFieldError(e.symbol, i18n.T("issuer.needs_issuer"))
+	case e.needsSymbol && e.symbol.Value() == "":
+		e.form.ShowFieldError(e.symbol, i18n.T("desk.needed"))
 	case e.signer.value() != "" && own.Value() == "":
 		e.form.ShowFieldError(own, i18n.T("issuer.needs_title"))
 	default:
@@ -231,11 +234,16 @@ func (e *Editor) validate() bool {
 
 // Objects returns the fields in display order.
 func (e *Editor) Objects() []fyne.CanvasObject {
+	return append(e.ObjectsWithoutRecipients(), form.NewControlLabel(i18n.T("issuer.recipients")), e.recipientList.Object())
+}
+
+// ObjectsWithoutRecipients is like Objects for a document whose recipients are fixed.
+func (e *Editor) ObjectsWithoutRecipients() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{e.issuer.field, e.symbol.Field, e.signer.field, widget.NewText(i18n.T("issuer.capacity_help"), widget.StyleSecondary)}
 	for _, line := range e.lines {
 		out = append(out, pane.EqualColumnsOrStack(theme.Gap, 220, line.authority.field, line.title.Field))
 	}
-	return append(out, form.NewControlLabel(i18n.T("issuer.recipients")), e.recipientList.Object())
+	return out
 }
 
 // Value returns what the fields hold. It leaves out capacity lines without a title, and all of them without a signer.

@@ -17,6 +17,8 @@ type Area struct {
 
 	// TaskSection returns the tasks of a conclusion. Package app sets it.
 	TaskSection func(meetingID string, item meeting.ItemID, revision int) display.Section
+
+	editorEdits int // counts the edits in conclusion editors, whose drafts the proceedings tab shares
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.

@@ -191,6 +191,7 @@ func (v *conclusionPage) buttons() []fyne.CanvasObject {
 
 func (v *conclusionPage) openEditor() {
 	w := &conclusionEditor{conclusionForm: v.newConclusionForm(v.meetingID, v.item, v.Shell.Pop)}
+	w.Field.OnChanged = func(string) { v.editorEdits++ }
 	v.Shell.Push(w)
 	v.Shell.Window.Canvas().Focus(w.Field.Focusable())
 }

@@ -31,6 +31,7 @@ type conclusionForm struct {
 	conflictBanner  *pane.Component
 	insertableTexts *pane.Component
 	onSaved         func()
+	editsSeen       int // Area.editorEdits when the form read its draft
 }
 
 // conclusionFieldLineCount is the height of the conclusion field in lines. Tiny screens use fewer.
@@ -42,7 +43,7 @@ const maxInsertableNotes = 12
 
 // newConclusionForm starts with the draft on the device, or else with the current text.
 func (a *Area) newConclusionForm(meetingID string, item meeting.ItemID, onSaved func()) *conclusionForm {
-	v := &conclusionForm{Area: a, meetingID: meetingID, item: item, onSaved: onSaved, scroll: pane.NewScroll(),
+	v := &conclusionForm{Area: a, meetingID: meetingID, item: item, onSaved: onSaved, editsSeen: a.editorEdits, scroll: pane.NewScroll(),
 		conclusionView: a.Conclusions.Conclusion(meetingID, item), conflictBanner: pane.NewComponent(), insertableTexts: pane.NewComponent()}
 	v.original = v.conclusionView.Item.Conclusion
 	v.EnsureField(a.Shell, conclusionDraftKey(meetingID, item), func() *input.TextField {

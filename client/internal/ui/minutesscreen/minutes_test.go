@@ -205,6 +205,17 @@ func TestSavedConclusionFollowsTheSittingAndUnsavedTextIsMarked(t *testing.T) {
 	}
 }
 
+func TestTabShowsWhatWasTypedInTheEditor(t *testing.T) {
+	s := screentest.New(t, fakeSitting(), screentest.DeskOptions(), screentest.DeskSize)
+	v := openTab(s)
+	v.conclusion.Field.SetText("Nửa đầu")
+	(&conclusionPage{Area: v.Area, meetingID: v.meetingID, item: v.conclusion.item}).openEditor()
+	s.TypeText(", nửa sau")
+	if s.Pop(); v.conclusion.Field.Text() != "Nửa đầu, nửa sau" {
+		t.Errorf("the tab shows %q", v.conclusion.Field.Text())
+	}
+}
+
 func TestSecretarySeesTheQuestionThatIsBeingAnswered(t *testing.T) {
 	f := fakeSitting()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)

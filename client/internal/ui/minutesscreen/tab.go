@@ -5,6 +5,7 @@ package minutesscreen
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -154,7 +155,8 @@ func (v *tab) refreshConclusion() {
 		if isEdited || f.Field.HasFocus() && now.Revision == 0 { // the cursor stays in the field after saving
 			item = f.item
 		}
-		if item != f.item || !f.conclusionView.CanWrite || f.Language != i18n.CurrentLanguage() || !isEdited && now.Revision != f.original.Revision {
+		isOutdated := f.editsSeen != v.editorEdits || now.Revision != f.original.Revision && (!isEdited || now.Text == strings.TrimSpace(f.Field.Text()))
+		if item != f.item || !f.conclusionView.CanWrite || f.Language != i18n.CurrentLanguage() || isOutdated {
 			v.conclusion = nil
 		}
 	}

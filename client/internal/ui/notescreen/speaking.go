@@ -28,6 +28,9 @@ func (a *Area) EditSpeakingNote(meetingID string, item meeting.ItemID) {
 			field.SetError(i18n.Refusal("too_long"))
 			return false
 		}
+		if field.Text() == note.Text { // opened for reading; another device may have a newer text
+			return true
+		}
 		if err := a.Notes.SetSpeakingNote(meetingID, item, field.Text()); err != nil {
 			field.SetError(i18n.ErrorMessage(err))
 			return false

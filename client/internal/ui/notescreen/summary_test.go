@@ -193,6 +193,10 @@ func TestSpeakingNoteKeepsItsDraft(t *testing.T) {
 	s := start(t, sampleFake())
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("summary.speaking"))
+	if s.TapDialogButton(i18n.T("common.save")); s.HasRecordedCommand(`speaking note i2 "` + speech + `"`) {
+		t.Error("an unchanged note was sent")
+	}
+	s.Tap(i18n.T("summary.speaking"))
 	s.TypeText(" Hết.")
 	s.TapDialogButton(i18n.T("common.cancel"))
 	openPanel(s)

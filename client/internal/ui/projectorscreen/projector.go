@@ -57,7 +57,7 @@ type Page struct {
 	lastVoteWithShownResult      agenda.VoteRef
 	presentedPageWhenResultShown agenda.Position
 	questionsWhenResultShown     []agenda.Question
-	wasQuestionCalledAfterResult bool
+	hasMovedOn                   bool
 }
 
 // NewPage returns the projector view.
@@ -272,11 +272,11 @@ func (p *Page) hideStaleVoteResult() {
 	}
 	if v.VoteRef != p.lastVoteWithShownResult {
 		p.lastVoteWithShownResult, p.presentedPageWhenResultShown = v.VoteRef, p.projectorView.Position
-		p.questionsWhenResultShown, p.wasQuestionCalledAfterResult = p.projectorView.Questions, false
+		p.questionsWhenResultShown, p.hasMovedOn = p.projectorView.Questions, false
 	}
 	isNew := func(q agenda.Question) bool { return !slices.Contains(p.questionsWhenResultShown, q) }
-	p.wasQuestionCalledAfterResult = p.wasQuestionCalledAfterResult || slices.ContainsFunc(p.projectorView.Questions, isNew)
-	if p.presentedPageWhenResultShown != p.projectorView.Position || p.wasQuestionCalledAfterResult {
+	p.hasMovedOn = p.hasMovedOn || p.presentedPageWhenResultShown != p.projectorView.Position || slices.ContainsFunc(p.projectorView.Questions, isNew)
+	if p.hasMovedOn {
 		p.projectorView.Vote = nil
 	}
 }

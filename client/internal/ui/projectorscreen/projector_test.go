@@ -290,6 +290,23 @@ func TestProjectorHasNoNavigation(t *testing.T) {
 	}
 }
 
+func TestResultDoesNotReturnWithItsPage(t *testing.T) {
+	s := showProjector(t, screentest.ProjectorSize, func(v *chair.ProjectorView) {
+		for _, w := range projectorStates() {
+			if w.name == "vote" {
+				w.change(v)
+			}
+		}
+		v.Vote.Result = &votes.VoteResult{}
+	})
+	for i, turn := range []int{0, 1, -1} {
+		s.Fake.ProjectorView.Position.Place.Page += turn
+		if s.Update(); (s.TopView().(*Page).projectorView.Vote != nil) != (i == 0) {
+			t.Errorf("step %d shows the wrong thing", i)
+		}
+	}
+}
+
 func TestQuestionReplacesAnEarlierResult(t *testing.T) {
 	s := showProjector(t, screentest.ProjectorSize, func(v *chair.ProjectorView) {
 		for _, w := range projectorStates() {

@@ -34,7 +34,11 @@ func (v *document) openIssuingForm() {
 	m := v.view
 	v.openForm(i18n.T("issuing.choose_issuing"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
 		editor := issuingform.New(f, v.Official.Office(), m.Ref.Type, m.Issuing)
-		objects := append([]fyne.CanvasObject{widget.NewText(i18n.T("issuing.choose_issuing_help"), widget.StyleSecondary)}, editor.Objects()...)
+		help, objects := "issuing.choose_issuing_help", editor.Objects()
+		if m.Ref.Item != "" {
+			help, objects = "issuing.choose_issuing_restricted", editor.ObjectsWithoutRecipients()
+		}
+		objects = slices.Insert(objects, 0, fyne.CanvasObject(widget.NewText(i18n.T(help), widget.StyleSecondary)))
 		var subject *form.Input
 		if m.Ref.AcceptsSubject() {
 			subject = f.AddInput(i18n.T("issuing.listed_subject"), "", m.Subject, true, official.MaxSubject)

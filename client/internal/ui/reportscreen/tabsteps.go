@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/officialtext"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 )
@@ -73,7 +74,7 @@ func (t *tab) NextStep() pane.Step {
 	r := rows[at]
 	kind := i18n.T("reports.kind." + string(r.Ref.Type))
 	if !r.Step.NeedsAction() {
-		return pane.Step{Missing: i18n.Join(": ", kind, stepText(r))}
+		return pane.Step{Missing: i18n.Join(": ", kind, officialtext.Step(r))}
 	}
 	return pane.Step{Label: i18n.T(stages[stageOf(r)].verbKey) + " " + strings.ToLower(kind), Run: func() {
 		t.requested = documentKey{t.meetingID, r.Ref}
@@ -286,12 +287,12 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 			func() { t.OpenConclusion(t.meetingID, items[0].ID) }))
 	}
 	objects = append(objects, t.buildTasksBanner()...)
-	help := stepHelp(m)
+	help := officialtext.StepHelp(m)
 	if m.Step == official.StepNone && t.meeting.Phase == meeting.Draft {
 		help = i18n.T("issuing.help_after_publishing")
 	}
 	if m.State == official.Submitted && !m.Outdated {
-		help = i18n.JoinWithDots(stepText(m.Row), help)
+		help = i18n.JoinWithDots(officialtext.Step(m.Row), help)
 	}
 	if m.Settings.UseTemplate {
 		help = i18n.JoinWithDots(help, i18n.T("issuing.preview_is_standard"))

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/conclusions"
 	"phonghop/client/internal/feature/consultations/consultationtest"
+	"phonghop/client/internal/feature/drafts"
 	"phonghop/client/internal/feature/library/librarytest"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/feature/reader"
@@ -81,6 +82,7 @@ type Fake struct {
 	RecordedCommands      []string
 	ReadingListView       agenda.ReadingListView
 	UpdateEntries         []agenda.ReadingListEntry
+	Refused               []drafts.RefusedText
 	Submissions           []admin.SubmissionDueRow
 	MeetingsToTakeOver    []admin.MeetingToTakeOver
 	ReportText            protocol.ReportText
@@ -189,6 +191,10 @@ func (f *Fake) LeaveMeeting(id string) { f.record("leave %s", id) }
 func (f *Fake) Meeting(string) agenda.MeetingView { return f.MeetingView }
 
 func (f *Fake) ReadingList() agenda.ReadingListView { return f.ReadingListView }
+
+func (f *Fake) RefusedTexts() []drafts.RefusedText { return f.Refused }
+
+func (f *Fake) DiscardRefusedText(string) { f.Refused = nil }
 
 func (f *Fake) Updates() []agenda.ReadingListEntry { return f.UpdateEntries }
 

@@ -32,6 +32,7 @@ type FakeOfficial struct {
 	User              meeting.PersonID
 	Roster            roster.State
 	Entries           []officialdocs.InboxEntry
+	UnreadEntries     []officialdocs.InboxEntry
 	// Text stands for the document's current text. Changing it makes a submitted version outdated.
 	Text             string
 	Signers          official.Signers // of the next submission
@@ -78,6 +79,10 @@ func (f *FakeOfficial) Inbox() []officialdocs.InboxEntry { return f.Entries }
 func (f *FakeOfficial) Issued() []officialdocs.InboxEntry {
 	return slices.DeleteFunc(slices.Clone(f.Entries), func(e officialdocs.InboxEntry) bool { return e.Step.NeedsAction() })
 }
+
+func (f *FakeOfficial) Unread() []officialdocs.InboxEntry { return f.UnreadEntries }
+
+func (f *FakeOfficial) MarkRead([]officialdocs.InboxEntry) { f.UnreadEntries = nil }
 
 func (f *FakeOfficial) Rows(string) []officialdocs.Row {
 	return officialdocs.BuildRows(f.meetingContext())

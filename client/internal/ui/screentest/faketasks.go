@@ -140,6 +140,8 @@ func (f *Fake) StepAttachments(string) tasks.Attachments {
 	return tasks.Attachments{Files: slices.Clone(f.Attachments.Files), SendPending: f.Attachments.SendPending}
 }
 
+func (f *Fake) HasWaitingStep() bool { return f.Attachments.SendPending }
+
 func (f *Fake) CancelSendStep(string) { f.Attachments.SendPending, f.SendAfterUploads = false, nil }
 
 func (f *Fake) SendStep(_ string, send func([]task.File) error) (bool, error) {

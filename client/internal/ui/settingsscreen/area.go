@@ -30,6 +30,7 @@ type Services struct {
 	Agenda   AgendaService
 	Accounts AccountService
 	Votes    VoteService
+	Tasks    interface{ HasWaitingStep() bool }
 }
 
 // DeviceService is the part of device.Device that this package uses.

@@ -173,6 +173,9 @@ func (a *Area) unsentDataWarnings() (lines []string) {
 	if len(lines) > 0 {
 		lines = append(lines, i18n.T("signin.unsent_help"))
 	}
+	if a.Tasks.HasWaitingStep() {
+		lines = append(lines, i18n.T("signin.unsent_report"))
+	}
 	if a.Shell.HasUnsentBallot() {
 		lines = append(lines, i18n.T("signin.unsent_draft"))
 	}

@@ -2,6 +2,8 @@ package taskscreen
 
 import (
 	"cmp"
+	"crypto/sha256"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,7 +13,6 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/tasks"
-	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -89,7 +90,8 @@ func (v *assignTaskForm) draftStorageKey() string {
 	if d := v.initialDraft; d.Revises != "" {
 		return actionDraftStorageKey(d.Revises, "task.revise/"+strconv.Itoa(d.Source.Conclusion))
 	}
-	return "task-new/" + v.initialDraft.Source.Meeting + "/" + string(v.initialDraft.Source.Item) + "/" + display.Truncate(v.initialDraft.Description, 40)
+	d := v.initialDraft
+	return fmt.Sprintf("task-new/%s/%s/%x", d.Source.Meeting, d.Source.Item, sha256.Sum256([]byte(d.Description)))
 }
 
 func (v *assignTaskForm) Draw() fyne.CanvasObject {

@@ -302,11 +302,14 @@ func (f *taskForm) sendWithFiles() (queued bool, err error) {
 	})
 }
 
-// closeAfterAutomaticSend closes the form after it has been sent automatically.
+// closeAfterAutomaticSend closes the form after it has been sent automatically, even if the user left it and opened it again.
 func (f *taskForm) closeAfterAutomaticSend() {
-	if !f.Shell.IsClosed() && f.Shell.TopView() == shell.View(f) && f.waitingForUploads {
-		f.Draft.Discard()
+	if f.Shell.IsClosed() || !f.waitingForUploads {
+		return
+	}
+	if top, ok := f.Shell.TopView().(*taskForm); ok && top.draftStorageKey() == f.draftStorageKey() {
+		top.Draft.Discard()
 		f.Shell.Pop()
-		f.page.showCommandResult(nil)
+		top.page.showCommandResult(nil)
 	}
 }

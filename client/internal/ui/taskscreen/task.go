@@ -80,6 +80,7 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	if step, ok := r.LastReturn(); ok {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(": ", i18n.T("task.did.returned"), step.Text), "", nil))
 	}
+	objects = append(objects, v.formerAssigneeBanner()...)
 	firstPanel := len(objects)
 	objects = append(append(objects, asks...), v.detailsPanel())
 	buttons, menu := v.buttonsAndMenu(decision)
@@ -107,6 +108,18 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	}
 	return v.Shell.ActionPage(widget.PageHeader{Title: v.Title(), Actions: buttons, Menu: menu},
 		widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), banners))
+}
+
+// formerAssigneeBanner explains a description that still names the former assignee, and lets the assigner reword it.
+func (v *taskPage) formerAssigneeBanner() []fyne.CanvasObject {
+	r, label, edit := v.data.Row, "", (func())(nil)
+	if !r.DescriptionNamesFormerAssignee() {
+		return nil
+	}
+	if r.IsApprover && !r.IsFinished() {
+		label, edit = i18n.T("task.reword"), v.openTaskEditor
+	}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, i18n.T("task.names_former", r.Assignee.Name), label, edit)}
 }
 
 // detailsPanel shows the due date and the people involved.

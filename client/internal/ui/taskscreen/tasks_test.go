@@ -283,6 +283,8 @@ func TestTaskActionIsSentAfterUploadsFinish(t *testing.T) {
 		t.Error("editing does not cancel the automatic send")
 	}
 	s.Tap(i18n.T("common.send"))
+	s.Pop()
+	s.Tap(i18n.T("task.do.report")) // to see how far the upload is
 	f.Attachments.Files[0].Stage = admin.UploadDone
 	f.SendAfterUploads(make([]task.File, 1))
 	s.RunQueuedWork()

@@ -394,9 +394,7 @@ func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 	}
 	switch {
 	case vote.CanShowQuestion:
-		return step("vote.chair.pose", icons.Presentation, func() {
-			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.PoseVote{Item: vote.Item, Vote: vote.Vote}))
-		})
+		return step("vote.chair.pose", icons.Presentation, func() { c.poseVote(vote) })
 	case isTallyNext(vote):
 		return step("vote.figures.enter", icons.Pencil, func() { c.OpenTallyForm(vote.VoteRef) })
 	case vote.CanOpen && vote.IsWrittenOpinion:
@@ -413,8 +411,12 @@ func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 	return nil
 }
 
+func (c *ChairPanel) poseVote(vote votes.VoteRow) {
+	c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.PoseVote{Item: vote.Item, Vote: vote.Vote, PlanDigest: vote.PlanDigest}))
+}
+
 func (c *ChairPanel) openVote(vote votes.VoteRow) {
-	c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.OpenVote{Item: vote.Item, Vote: vote.Vote}))
+	c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.OpenVote{Item: vote.Item, Vote: vote.Vote, PlanDigest: vote.PlanDigest}))
 }
 
 // confirmOpenVote opens the vote. It first asks the chair if that is needed.

@@ -99,6 +99,8 @@ func matterSection(vote votes.VoteRow) (out []fyne.CanvasObject) {
 	switch {
 	case vote.Obstacle != "":
 		out = append(out, widget.NewBanner(widget.BannerNotice, obstacleText(vote), "", nil))
+	case vote.NeedsItemRestart:
+		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T("vote.chair.restart_item"), "", nil))
 	case vote.AwaitsAmendedText:
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.Refusal(string(meeting.NeedsAmendedText)), "", nil))
 	case vote.State == meeting.Annulled:

@@ -166,14 +166,15 @@ func (b *Ballot) ballotsByPriority() []votes.BallotView {
 	return all
 }
 
-// shouldShowOtherVote reports whether a live vote or a newer result should replace the result or minimised opinion
-// request that is shown.
+// shouldShowOtherVote reports whether a live vote or a newer result should replace the result, receipt or minimised
+// opinion request that is shown.
 func (b *Ballot) shouldShowOtherVote() bool {
 	over := b.view.State == meeting.Announced || b.view.State.IsVoid()
 	if over && b.minimized && b.updates.hasUnseenUpdate() && b.updates.voteWithUnseenUpdate != b.view.VoteRef {
 		return true // there is a newer result
 	}
-	if mayWait := b.minimized && (opensAsBanner(b.view) || !b.view.MayVote); !over && !mayWait {
+	isReceipt := b.step == stepBallotSent && !b.isUnsent()
+	if mayWait := b.minimized && (opensAsBanner(b.view) || !b.view.MayVote); !over && !mayWait && !isReceipt {
 		return false
 	}
 	return slices.ContainsFunc(b.actions.ActiveBallots(), func(v votes.BallotView) bool { return v.MayVote && !opensAsBanner(v) && v.VoteRef != b.view.VoteRef })

@@ -126,6 +126,22 @@ func TestAgreeingNeedsNoRemark(t *testing.T) {
 	wantCalls(t, d.calls, `cast o1 [0] ""`)
 }
 
+func TestLiveVoteReplacesTheReceiptOfAnUnannouncedVote(t *testing.T) {
+	d := &fakeBallotActions{views: []votes.BallotView{newlyOpenedBallot()}}
+	d.views[0].Vote = "past"
+	b, _ := showBallot(t, d, lightTheme, tabletSize)
+	d.views[0].MayVote, d.views[0].BallotState = false, votes.BallotCounted
+	b.Refresh()
+	d.views[0].State = meeting.Tallied
+	if b.Refresh(); b.step != stepBallotSent || !b.IsModal() {
+		t.Fatal("the receipt is not shown")
+	}
+	d.views = append(d.views, newlyOpenedBallot())
+	if b.Refresh(); b.view.Vote != "v1" || !b.IsModal() {
+		t.Error("the receipt hides a vote that was opened")
+	}
+}
+
 func TestLiveVoteReplacesDisplayedResult(t *testing.T) {
 	past := announcedBallot(approvalResult(12, 3, 2), votes.BallotListUnchecked)
 	past.Vote, past.Result.NamedBallots = "past", []votes.VoterWithChoice{{Name: sampleNames[0], Choice: []poll.Phrase{sampleStandardChoices()[0].Label}}}

@@ -89,9 +89,7 @@ func (c *ChairPanel) buildVoteListRow(vote votes.VoteRow, timeLeft *widget.Chip)
 		buttons = append(buttons, b)
 	}
 	if vote.CanShowQuestion {
-		add("vote.chair.pose", widget.ButtonTinted, icons.Presentation, func() {
-			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.PoseVote{Item: vote.Item, Vote: vote.Vote}))
-		})
+		add("vote.chair.pose", widget.ButtonTinted, icons.Presentation, func() { c.poseVote(vote) })
 	}
 	if isTallyNext(vote) {
 		add("vote.figures.enter", widget.ButtonFilled, icons.Pencil, func() { c.OpenTallyForm(vote.VoteRef) })

@@ -79,7 +79,7 @@ func (c *ChairPanel) OpenTallyForm(vote agenda.VoteRef) {
 		return
 	}
 	tallyform.Open(tallyform.Host{Stack: c.stack, IsPanel: c.isAtDesk, Commands: c.commands, Drafts: c.draftStore,
-		DraftKey: "figures/" + opinionDraftStorageKey(vote), OnSaved: func() { c.showCommandResult(nil) }}, view)
+		DraftKey: "figures/" + opinionDraftStorageKey(vote) + view.PlanDigest, OnSaved: func() { c.showCommandResult(nil) }}, view)
 }
 
 func isTallyNext(vote votes.VoteRow) bool {

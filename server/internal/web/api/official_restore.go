@@ -17,7 +17,7 @@ import (
 func (h *ReportHandler) addSerials(r httpx.Request, o officialRequest, now time.Time, out *protocol.OfficialStatus) {
 	issuer, year := h.issuingOf(o.state, o.ref).Issuer, now.In(workday.VietnamTimeZone).Year()
 	out.NextSerial = h.Registry.NextSerial(issuer, o.ref.Type, year)
-	out.UnknownSerialYear = h.unknownSerialYear(issuer, o.ref.Type, now, cmp.Or(o.document.Latest().Approved.At, now))
+	out.UnknownSerialYear = h.unknownSerialYear(issuer, o.ref.Type, now, cmp.Or(o.state.EarliestOfficialDate(o.ref, o.document.Latest()), now))
 	stated, _ := h.Restore.LastSerial(issuer, o.ref.Type, year)
 	if stated > 0 && r.Caller.Person.IsSecretary() && (stated+1 == out.NextSerial || stated+1 == o.document.Latest().Number.Serial) {
 		out.StatedSerial = protocol.LastSerial{Year: year, Serial: stated}

@@ -52,8 +52,8 @@ func servicesFromFake(f *screentest.Fake) app.Services {
 	return app.Services{
 		Shell:             shell.Services{Device: f, Agenda: f, Chair: f, Drafts: f},
 		SignIn:            signinscreen.Services{Device: f},
-		Settings:          settingsscreen.Services{Device: f, Agenda: f, Accounts: f, Votes: f},
-		Home:              homescreen.Services{Device: f, Agenda: f, Search: f, Admin: f, Tasks: f, Polls: polls, Official: &f.Official},
+		Settings:          settingsscreen.Services{Device: f, Agenda: f, Accounts: f, Votes: f, Tasks: f},
+		Home:              homescreen.Services{Device: f, Agenda: f, Search: f, Admin: f, Tasks: f, Polls: polls, Official: &f.Official, Drafts: f},
 		Agenda:            agendascreen.Services{Device: f, Agenda: f, Chair: f, Speakers: f, RollCall: f, Requests: f},
 		Attendance:        attendancescreen.Services{Commands: f, RollCall: f},
 		SpeakingScreens:   speakscreen.Services{Commands: f, Agenda: f, Speakers: f},

@@ -33,6 +33,9 @@ func (r *Fake) applyToView(cmd meeting.Command) {
 	case meeting.ChangeItem:
 		r.UpdateItem(c.ID, func(x *agenda.ItemRow) {
 			x.Title, x.Unit, x.ReporterID = c.Details.Title, c.Details.Unit, c.Details.Reporter
+			if x.Restricted && x.ReporterID != "" && !slices.Contains(x.Audience, x.ReporterID) {
+				x.Audience = append(slices.Clip(x.Audience), x.ReporterID)
+			}
 			x.Kind, x.PlannedTime = c.Type, time.Duration(c.Minutes)*time.Minute
 		})
 	case meeting.SetAudience:

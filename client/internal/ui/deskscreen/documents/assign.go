@@ -94,6 +94,9 @@ func (x *fileAssignmentPage) matchFiles(files []admin.File, fallbackItem meeting
 				p.item = other
 			}
 		}
+		if chosen, _ := x.section.meeting.FindItem(fallbackItem); chosen.Restricted { // their numbers may only order them within it
+			p.item, p.contradictsNumber = fallbackItem, false
+		}
 		if p.item == "" {
 			p.item, p.hasNoMatchingItem = fallbackItem, true
 		}

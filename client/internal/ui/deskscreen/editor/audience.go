@@ -52,7 +52,13 @@ func (ed *Editor) chooseAudience(id meeting.ItemID) {
 	done := widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, func() {
 		set := func(who []meeting.PersonID) func() error {
 			return func() error {
-				return ed.Meeting.Submit(meeting.SetAudience{ID: id, Restricted: i.Restricted, Audience: who, Wider: i.AudienceWiderThanParent})
+				// The list means guests for an open item, and all readers for a restricted one.
+				ed.Meeting.Reload()
+				now, _ := ed.Meeting.FindItem(id)
+				if now.Restricted != i.Restricted {
+					return device.NewError(meeting.ChangedSinceRead)
+				}
+				return ed.Meeting.Submit(meeting.SetAudience{ID: id, Restricted: now.Restricted, Audience: who, Wider: now.AudienceWiderThanParent})
 			}
 		}
 		err := set(p.SelectedIDs())()

@@ -48,6 +48,13 @@ func TestDroppedArchiveIsUnpacked(t *testing.T) {
 		b.PressButton(i18n.N("desk.files_send", 2))
 		b.AssertCalls("attach Phụ lục.xlsx to i2", "attach 3. Bao cao.pdf to i3")
 	})
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.selectItem("i5") // restricted
+		b.UI.DropFiles([]fyne.URI{storage.NewFileURI(path)})
+		synctest.Wait()
+		b.PressButton(i18n.N("desk.files_send", 2))
+		b.AssertCalls("attach 3. Bao cao.pdf to i5", "attach Phụ lục.xlsx to i5")
+	})
 }
 
 func TestManageItemDocuments(t *testing.T) {

@@ -251,6 +251,10 @@ func (ed *Editor) setItem(id meeting.ItemID, current, want admin.ItemForm) error
 	brief.Title, brief.Unit, brief.Reporter, brief.Kind, brief.PlannedMinutes = want.Title, want.Unit, want.Reporter, want.Kind, want.PlannedMinutes
 	audience.Restricted, audience.Audience, audience.AudienceWiderThanParent = want.Restricted, want.Audience, want.AudienceWiderThanParent
 	same := sameItem(current, audience)
+	if former, ok := ed.Meeting.Participant(current.Reporter); ok && want.Restricted && want.Reporter != current.Reporter &&
+		slices.Contains(want.Audience, current.Reporter) {
+		defer ed.Meeting.SetNotice(i18n.T("desk.former_presenter", former.Name))
+	}
 	return runUntilFirstError(func() error {
 		if sameItem(current, brief) {
 			return nil

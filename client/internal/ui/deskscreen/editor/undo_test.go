@@ -1,6 +1,7 @@
 package editor
 
 import (
+	"slices"
 	"testing"
 
 	"phonghop/client/internal/core/device"
@@ -126,6 +127,27 @@ func TestUndoKeepsRemoteChanges(t *testing.T) {
 		b.Fake.RecordedCalls = nil
 		b.UI.Undo()
 		b.AssertCalls(itemChange("i1", "Báo cáo của người khác", "Sở Y tế", 40))
+	})
+}
+
+func TestUndoOfAWrongPresenterRestoresTheAudience(t *testing.T) {
+	view := desktest.DraftMeetingView()
+	view.Items[0].Restricted, view.Items[0].Audience, view.Items[0].ReporterID = true, []meeting.PersonID{"van"}, ""
+	suite.Run(t, view, func(b harness) {
+		b.UI.setPresenter("i1", "wrong")
+		if b.UI.Undo(); !slices.Equal(b.Fake.View.Items[0].Audience, []meeting.PersonID{"van"}) {
+			t.Errorf("the audience is %q", b.Fake.View.Items[0].Audience)
+		}
+	})
+}
+
+func TestInvitingGuestsDoesNotLiftAColleaguesRestriction(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.chooseAudience("i1")
+		b.Fake.View.Items[0].Restricted = true
+		if b.PressButton(i18n.T("common.done")); !b.Fake.View.Items[0].Restricted {
+			t.Error("the item is open again")
+		}
 	})
 }
 

@@ -39,8 +39,13 @@ func (e *FormEditTracker[F]) Save(edited F) error {
 		if err := e.Set(now, want); err != nil {
 			return err
 		}
+		// Undo also reverts what the commands did besides, such as adding a presenter to the audience.
+		e.Session.Reload()
+		if saved, ok := e.Current(); ok {
+			want = e.Merge(want, now, saved, false)
+		}
 		if e.Session.History.isNextToUndo(e.step) {
-			e.change.AddEdit(now, e.BaseValue, edited, e.Merge)
+			e.change.AddEdit(now, now, want, e.Merge)
 		} else {
 			e.beginUndoStep(now, want)
 		}

@@ -42,7 +42,11 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 	updateConflicts := x.watchConflicts(mf, "", source.ID)
 	x.form.OnModelChange = func() {
 		updateConflicts()
-		ready, built := what.refresh()
+		wasReady, built := ready, false
+		if ready, built = what.refresh(); ready && !wasReady && x.formOfAddress.SelectedIndex() == 0 { // the list's row lacks it
+			address := mf.services.MeetingAdmin.MeetingEditorView(source.ID).Form.FormOfAddress
+			x.formOfAddress.Set(max(slices.Index(formsOfAddress, address), 0), true)
+		}
 		x.form.SubmitButton.SetEnabled(ready)
 		if built {
 			x.form.Refresh()

@@ -209,6 +209,9 @@ func (pp *Pages) openStandInForm(row admin.InviteeResponseRow) {
 	honorific := deskui.NewHonorificDropDown(roster.NoHonorific)
 	f.Save = func() error {
 		p := roster.Person{Kind: roster.KindPerson, Position: position.Value(), Unit: row.Unit, Order: row.Precedence}
+		if p.Order > 0 { // a unit's tasks go to its first person, who must remain the absentee
+			p.Order = min(p.Order+1, roster.MaxOrder)
+		}
 		if absentee, _ := pp.services.RoomAdmin.People().Person(row.ID); absentee.IsOutsider {
 			p.Kind, p.Until = roster.KindOutsider, absentee.Until
 		}

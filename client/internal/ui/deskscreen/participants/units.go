@@ -31,7 +31,11 @@ func (pp *Pages) memberUpdateBanner() fyne.CanvasObject {
 	return widget.NewBanner(widget.BannerNotice, i18n.T("bodies.members_differ", i18n.Join(", ", names...)), i18n.T("bodies.update_members"), func() {
 		var err error
 		for _, p := range updates {
-			err = cmp.Or(err, pp.meeting.Submit(meeting.SetParticipant{Participant: p}))
+			var update meeting.Command = meeting.SetParticipant{Participant: p}
+			if row, ok := pp.meeting.Participant(p.Person); ok && !row.InRoster {
+				update = meeting.RemoveParticipant{Person: p.Person}
+			}
+			err = cmp.Or(err, pp.meeting.Submit(update))
 		}
 		pp.meeting.ShowCommandResult(err)
 	})

@@ -52,6 +52,9 @@ const maxTitleRows = 15
 // groupPattern matches the start of a group's heading or of a total, such as "II. Văn phòng" and "Tổng cộng: 25".
 var groupPattern = regexp.MustCompile(`^([IVX]+|[A-H])[.)/-]? |^(?i:tổng (cộng|số)|người lập|ghi chú)`)
 
+// headCount matches the "(05 người)" that ends a group's heading.
+var headCount = regexp.MustCompile(`\s*\(\d+[^)]*\)$`)
+
 // unitHeading matches a group's heading that names one unit. Its groups are the unit's kind and the rest of its name.
 var unitHeading = regexp.MustCompile(`^(?:(?:[IVX]+|[A-H]|\d+)[.)/-]? +)?` +
 	`(?i:(văn phòng|phòng|ban|sở|trung tâm|chi cục|trạm|đội|trường|công an|thanh tra|bộ chỉ huy)( [^:]+)?)$`)
@@ -138,7 +141,7 @@ func (s sheet) unitOfGroup(row []string) (unit string, isHeading bool) {
 			cells = append(cells, cell)
 		}
 	}
-	line := norm.NFC.String(strings.Join(cells, " "))
+	line := headCount.ReplaceAllString(norm.NFC.String(strings.Join(cells, " ")), "")
 	if len(cells) > 2 || len(cells) == 2 && len(cells[0]) > len("VIII.") { // more than a numeral and a name
 		return "", false
 	}

@@ -56,7 +56,9 @@ func parseTable(pasted string, room admin.PeopleView, choices map[string]roster.
 		if unit, isHeading := sheet.unitOfGroup(row); isHeading {
 			group, _ = text.CleanLine(unit, 0, roster.MaxUnit)
 			x.isDoubtful, x.unitOfGroup, above = true, group, ""
-		} else if !x.isDoubtful {
+		} else if first := cellAt(row, 0); x.isDoubtful || x.person.Name == "" && hasLetter(first) && first == strings.ToUpper(first) {
+			group, above = "", "" // a heading that names no known kind of unit
+		} else {
 			if isMerged {
 				x.hasUnitFromAbove, above = x.person.Unit == "" && above != "", cmp.Or(x.person.Unit, above)
 			}

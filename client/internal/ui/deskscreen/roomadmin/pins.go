@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 // openPINReset lets the user select the people who get new PINs on printed handouts.
@@ -33,7 +34,10 @@ func (rp *Pages) openPINReset() {
 		if n == 0 {
 			give.SetLabel(i18n.T("pins.choose"))
 		}
-		give.SetEnabled(n > 0)
+		if n > protocol.MaxPINHandouts { // their old PINs would be gone before the slips are refused
+			give.SetLabel(i18n.T("pins.too_many", protocol.MaxPINHandouts))
+		}
+		give.SetEnabled(n > 0 && n <= protocol.MaxPINHandouts)
 	}
 	all := widget.NewButton(i18n.T("pins.all"), widget.ButtonTinted, p.SelectAll)
 	p.Header = widget.Column(8, widget.NewText(i18n.T("pins.help"), widget.StyleSecondary), widget.NewWrappingRow(theme.Gap, all))

@@ -198,11 +198,11 @@ func (up *Pages) accountButtons(f *form.Form, v admin.OrgView, id meeting.Person
 	name, locked := v.Room.People[id].Name, v.Room.Locked[id]
 	return widget.NewWrappingRow(theme.Gap,
 		deskui.LockButton(up.host, name, locked, func() {
-			up.host.Send(protocol.LockAccount.With(protocol.AccountLock{On: !locked}, string(id)).Call, f.BeginRequest(nil))
+			up.host.Send(protocol.LockAccount.With(protocol.AccountLock{On: !locked}, string(id)).Call, f.BeginSideRequest(nil))
 		}),
 		section.Button("desk.new_pin", icons.KeyRound, func() {
 			deskui.ConfirmNewPIN(up.host, func(pin string) {
-				up.service.SetPIN(id, "", pin, f.BeginRequest(func() { deskui.ShowPIN(up.host, name, pin) }))
+				up.service.SetPIN(id, "", pin, f.BeginSideRequest(func() { deskui.ShowPIN(up.host, name, pin) }))
 			})
 		}))
 }

@@ -3,6 +3,7 @@ package units
 import (
 	"fmt"
 	"testing"
+	"testing/synctest"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -91,8 +92,12 @@ func TestUnitAdministratorSeesOnlyOwnUnits(t *testing.T) {
 		}
 		b.PressCell("Phòng Kinh tế", 0)
 		b.PressCell("Đỗ Văn Em", 0)
+		b.TextFieldAt(0).SetText("Phó phòng")
 		b.PressButton(i18n.T("accounts.unlock"))
 		b.AssertCalls("PUT /v1/people/em/lock {}")
+		if synctest.Wait(); !b.ShowsText(i18n.T("accounts.title")) {
+			t.Error("the form closed without saving its input")
+		}
 	})
 }
 

@@ -340,7 +340,14 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 
 // BeginRequest marks the form as busy and returns a callback for the result of the form's request. On success, the
 // callback closes the form and calls onSuccess. On failure, the callback shows the error on the form.
-func (f *Form) BeginRequest(onSuccess func()) func(err error) {
+func (f *Form) BeginRequest(onSuccess func()) func(err error) { return f.beginRequest(true, onSuccess) }
+
+// BeginSideRequest is like BeginRequest for a request that does not save the fields. The form stays open if they were changed.
+func (f *Form) BeginSideRequest(onSuccess func()) func(err error) {
+	return f.beginRequest(reflect.DeepEqual(f.initialValues, f.currentValues()), onSuccess)
+}
+
+func (f *Form) beginRequest(closes bool, onSuccess func()) func(err error) {
 	f.SetBusy(true)
 	return f.host.Lifecycle.MainThreadCallback(func(err error) {
 		f.SetBusy(false)
@@ -351,8 +358,9 @@ func (f *Form) BeginRequest(onSuccess func()) func(err error) {
 		case err != nil:
 			f.ShowSaveError(err)
 			return
+		case closes:
+			f.Close()
 		}
-		f.Close()
 		if onSuccess != nil {
 			onSuccess()
 		}

@@ -333,7 +333,8 @@ func (f *form) save() {
 	if f.view.IsCorrection {
 		err = f.host.Commands.Submit(f.view.Meeting, meeting.CorrectManualTally{Item: f.view.Item, Vote: f.view.Vote, Tally: figures, Reason: reason})
 	} else {
-		err = f.host.Commands.Submit(f.view.Meeting, meeting.EnterManualTally{Item: f.view.Item, Vote: f.view.Vote, Tally: figures})
+		err = f.host.Commands.Submit(f.view.Meeting, meeting.EnterManualTally{Item: f.view.Item, Vote: f.view.Vote, Tally: figures,
+			PlanDigest: f.view.PlanDigest})
 	}
 	if err != nil {
 		f.errorBanner.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil) })

@@ -1,0 +1,73 @@
+package drafts
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/replica"
+)
+
+// refusedRecord is the record in the user's cache that holds Service.refused.
+const refusedRecord = "refused-texts"
+
+const (
+	minRefusedText  = 20 // runes; a shorter text is quicker to type again than to recover
+	maxRefusedTexts = 20
+)
+
+// RefusedText is what the user typed into a queued command that the server refused later.
+type RefusedText struct {
+	ID   string `json:"id"`   // of the command
+	Code string `json:"code"` // see device.TranslatableErrorCode
+	Text string `json:"text"`
+}
+
+// RefusedTexts returns the latest refused texts that the user has not discarded, oldest first.
+func (svc *Service) RefusedTexts() []RefusedText {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	return slices.Clone(svc.refused)
+}
+
+// DiscardRefusedText removes a text from RefusedTexts.
+func (svc *Service) DiscardRefusedText(id string) {
+	svc.changeRefused(func(all []RefusedText) []RefusedText {
+		return slices.DeleteFunc(all, func(t RefusedText) bool { return t.ID == id })
+	})
+}
+
+func (svc *Service) onCommandRefused(r replica.RefusedCommand) (handled bool) {
+	if text := typedText(r.Command); utf8.RuneCountInString(text) >= minRefusedText {
+		svc.changeRefused(func(all []RefusedText) []RefusedText {
+			return append(all[max(0, len(all)+1-maxRefusedTexts):], RefusedText{r.ID, device.TranslatableErrorCode(r.Code), text})
+		})
+	}
+	return false
+}
+
+func (svc *Service) changeRefused(change func([]RefusedText) []RefusedText) {
+	svc.mu.Lock()
+	svc.refused = change(svc.refused)
+	svc.drafts.area.SaveJSON(refusedRecord, svc.refused) // after a failure they are still in memory
+	svc.mu.Unlock()
+	svc.device.MarkChanged()
+}
+
+// typedText returns a command's free text. It goes by the names on the wire, so that it also covers later commands.
+func typedText(c meeting.Command) string {
+	if _, isKeptOnItsPage := c.(meeting.AskQuestion); isKeptOnItsPage {
+		return ""
+	}
+	var fields struct {
+		Text, Reason, Description string
+		Ballot                    poll.Ballot
+	}
+	data, _ := json.Marshal(c)        // it was sent as JSON
+	_ = json.Unmarshal(data, &fields) // a field of another type is skipped
+	return strings.TrimSpace(strings.Join([]string{fields.Description, fields.Text, fields.Reason, fields.Ballot.Remark}, "\n"))
+}
