@@ -162,7 +162,7 @@ func (t *roomTable) sortedAddrs(e *trackedRoom) []netip.AddrPort {
 	for ap := range e.addrs {
 		out = append(out, ap)
 	}
-	slices.SortFunc(out, func(a, b netip.AddrPort) int {
+	slices.SortStableFunc(out, func(a, b netip.AddrPort) int {
 		return cmp.Or(cmp.Compare(t.localNetwork.addressRank(a.Addr()), t.localNetwork.addressRank(b.Addr())), a.Compare(b))
 	})
 	return out
@@ -191,7 +191,7 @@ func (t *roomTable) sortedRooms() []Room {
 	for _, e := range t.rooms {
 		out = append(out, t.room(e))
 	}
-	slices.SortFunc(out, func(a, b Room) int {
+	slices.SortStableFunc(out, func(a, b Room) int {
 		return cmp.Or(strings.Compare(a.Name, b.Name), strings.Compare(a.ID, b.ID),
 			strings.Compare(a.Fingerprint.String(), b.Fingerprint.String()))
 	})

@@ -147,7 +147,7 @@ func coverageOf(s ink.Stroke) func(word ink.Box) bool {
 
 // cluster joins the boxes at about the same height of one sheet, such as an underline and the remark beside it.
 func (c Content) cluster(boxes []ink.Box) (out []ink.Box) {
-	slices.SortFunc(boxes, func(a, b ink.Box) int { return cmp.Compare(a.MinY, b.MinY) })
+	slices.SortStableFunc(boxes, func(a, b ink.Box) int { return cmp.Compare(a.MinY, b.MinY) })
 	for _, b := range boxes {
 		if n := len(out) - 1; n >= 0 && b.MinY-out[n].MaxY < clusterGap && c.sheetOf(b) == c.sheetOf(out[n]) {
 			out[n] = out[n].Union(b)

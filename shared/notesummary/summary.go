@@ -120,7 +120,7 @@ func (s Source) Pages(id meeting.LayerID, d meeting.Document, toLatest func(meet
 		}
 		add(b.Version, b.Page, true)
 	}
-	return slices.SortedFunc(maps.Values(pages), func(a, b Page) int { return cmp.Or(b.Version-a.Version, a.Page-b.Page) })
+	return slices.SortedStableFunc(maps.Values(pages), func(a, b Page) int { return cmp.Or(b.Version-a.Version, a.Page-b.Page) })
 }
 
 // Overview describes the notes for a list of meetings. ok is false if there are none.

@@ -77,6 +77,8 @@ type OfficialStatus struct {
 	HasTemplate bool     `json:"has_template,omitempty"`
 	// Source describes the file of an own or adopted text as its upload did, with the warnings. It is reported like Blanks.
 	Source UploadResponse `json:"source,omitzero"`
+	// OmittedAssignees names those who have a task in a notice of conclusions, but would not receive it. It is reported like Blanks.
+	OmittedAssignees []string `json:"omitted_assignees,omitempty"`
 	// Addressees are those to whom the newest version was issued or, while it is approved, would be issued now. They are
 	// reported only to secretaries.
 	Addressees []Addressee `json:"addressees,omitempty"`
@@ -95,9 +97,10 @@ type OfficialNotice struct {
 	Kind official.Kind `json:"kind"`
 	Item string        `json:"item,omitempty"`
 	Key  string        `json:"key,omitempty"`
-	// Subject is that of meeting.State.OfficialSubject. A document about a restricted item has none.
-	Subject string        `json:"subject,omitempty"`
-	Step    official.Step `json:"step"`
+	// Subject is that of meeting.State.OfficialSubject. A document about a restricted item has ItemNumber instead.
+	Subject    string        `json:"subject,omitempty"`
+	ItemNumber string        `json:"item_number,omitempty"`
+	Step       official.Step `json:"step"`
 	// State, Returned, Number and Symbol describe the version in force for official.StepRead, and otherwise the newest.
 	State    official.State  `json:"state,omitempty"`
 	Returned bool            `json:"returned,omitempty"`

@@ -110,20 +110,21 @@ func ComparePrecedence(a, b int) int {
 
 // SortPeople sorts by ComparePrecedence, then by NameSortKey, then by the exact name and ID.
 func SortPeople[T any](people []T, sortFields func(T) (precedence int, name, id string)) {
-	type keyed struct {
-		one      T
-		order    int
-		key, raw string
-	}
-	list := make([]keyed, len(people))
+	keys, unsorted := make([]personKey, len(people)), slices.Clone(people)
 	for i, one := range people {
 		order, name, id := sortFields(one)
-		list[i] = keyed{one, order, NameSortKey(name), name + "\x00" + id}
+		keys[i] = personKey{i, order, NameSortKey(name), name + "\x00" + id}
 	}
-	slices.SortStableFunc(list, func(a, b keyed) int {
-		return cmp.Or(ComparePrecedence(a.order, b.order), strings.Compare(a.key, b.key), strings.Compare(a.raw, b.raw))
+	slices.SortStableFunc(keys, func(a, b personKey) int {
+		return cmp.Or(ComparePrecedence(a.order, b.order), strings.Compare(a.name, b.name), strings.Compare(a.raw, b.raw))
 	})
-	for i, k := range list {
-		people[i] = k.one
+	for i, k := range keys {
+		people[i] = unsorted[k.index]
 	}
+}
+
+// personKey is what SortPeople sorts. It does not contain the person, so that a program needs only one copy of the sort.
+type personKey struct {
+	index, order int
+	name, raw    string
 }

@@ -97,15 +97,17 @@ func newOfficialNotice(s meeting.State, ref meeting.OfficialRef, step official.S
 		v, _ = doc.InForce()
 		until = v.Issued.At.Add(issuedNoticePeriod)
 	}
-	var subject, hash string
+	var subject, itemNumber, hash string
 	if ref.Item == "" {
 		subject = s.OfficialSubject(ref, v)
+	} else {
+		itemNumber = s.ItemNumber(ref.Item)
 	}
 	if step != official.StepSubmit {
 		hash = v.LatestFile().Hash
 	}
-	return protocol.OfficialNotice{Kind: ref.Type, Item: string(ref.Item), Key: ref.Key, Subject: subject, Step: step, State: v.State,
-		Returned: !v.Returned.At.IsZero(), Number: v.Number, Symbol: v.Issuing.Symbol, Hash: hash, Until: until}
+	return protocol.OfficialNotice{Kind: ref.Type, Item: string(ref.Item), Key: ref.Key, Subject: subject, ItemNumber: itemNumber, Step: step,
+		State: v.State, Returned: !v.Returned.At.IsZero(), Number: v.Number, Symbol: v.Issuing.Symbol, Hash: hash, Until: until}
 }
 
 // officialNoticesFor returns the notices that a person has at the given time.

@@ -8,6 +8,8 @@ import (
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
 
@@ -31,5 +33,18 @@ func TestChairIsToldOfFiguresThatAnEditChanged(t *testing.T) { // [O4]
 	f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
 	if got := f.status(f.chair, minutesRef).ChangedFigures; !slices.Contains(got, "1 › 77") {
 		t.Errorf("changed figures: %q", got)
+	}
+}
+
+func TestSecretaryIsToldWhoHasATaskButIsNoRecipient(t *testing.T) { // [O4]
+	f := newOfficialFixture(t, servertest.New(t)).withAnotherMeeting("small")
+	socket := f.secretary.connect()
+	for _, who := range []task.PersonID{servertest.Chair, servertest.Guest} {
+		socket.taskCommand(servertest.Secretary, "k"+string(who), task.Assign{Ref: task.Ref{Task: task.ID(who)}, Description: "Báo cáo",
+			Assignee: task.Party{Person: who}, Source: task.Source{Meeting: "small"}})
+	}
+	want := f.room.Services().Registry.Roster().State().People[servertest.Guest].Name
+	if got := f.status(f.secretary, meeting.OfficialRef{Type: official.Notice}).OmittedAssignees; !slices.Equal(got, []string{want}) {
+		t.Errorf("got %q, want only %s", got, want)
 	}
 }

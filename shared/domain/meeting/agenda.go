@@ -50,8 +50,10 @@ type AgendaItem struct {
 	// unrestricted item, it lists the invited guests.
 	Audience []PersonID `json:"audience,omitempty"`
 	// Wider is true if this sub-item's audience may include people who cannot see its restricted parent.
-	Wider bool      `json:"wider,omitempty"`
-	State ItemState `json:"state"`
+	Wider bool `json:"wider,omitempty"`
+	// Inherited is true for a sub-item that has its audience from its restricted parent, and so follows the parent's changes.
+	Inherited bool      `json:"inherited,omitempty"`
+	State     ItemState `json:"state"`
 	// TimeSpent is the item's running time up to RunningSince, when its timer last started. While the timer is stopped,
 	// TimeSpent is the total running time.
 	TimeSpent    time.Duration `json:"time_spent,omitempty"`
@@ -110,6 +112,7 @@ type (
 		Restricted bool        `json:"restricted,omitempty"`
 		Audience   []PersonID  `json:"audience,omitempty"`
 		Wider      bool        `json:"wider,omitempty"`
+		Inherited  bool        `json:"inherited,omitempty"`
 	}
 	// ItemChanged replaces the fields of an agenda item that all participants can see.
 	ItemChanged struct {
@@ -125,6 +128,7 @@ type (
 		Restricted bool        `json:"restricted,omitempty"`
 		Audience   []PersonID  `json:"audience,omitempty"`
 		Wider      bool        `json:"wider,omitempty"`
+		Inherited  bool        `json:"inherited,omitempty"`
 		Details    ItemDetails `json:"details,omitzero"`
 	}
 	// ItemDetailsSet sets the item's title, unit and reporter.
@@ -205,7 +209,7 @@ func (d *decision) addItem(c AddItem) error {
 	if e.Restricted, e.Audience, err = d.limitAudienceToParent(c.Parent, c.Wider, c.Restricted, audience); err != nil {
 		return err
 	}
-	if !e.Restricted {
+	if e.Inherited = e.Restricted && !c.Restricted; !e.Restricted {
 		e.Details = details
 	}
 	if d.state.Phase != Draft {
@@ -331,9 +335,9 @@ func (d *decision) setAudience(c SetAudience) error {
 		if !restricted {
 			break
 		}
-		if sub := d.state.Items[id]; sharesAudience(sub, item, details.Reporter) {
-			d.emit("", AudienceSet{ID: id, Restricted: true, Audience: slices.Clone(audience)})
-		} else if err := d.narrowAudience(sub, audience); err != nil {
+		sub := d.state.Items[id]
+		sub.Restricted = sub.Restricted && !sub.Inherited // it inherits anew
+		if err := d.narrowAudience(sub, audience); err != nil {
 			return err
 		}
 	}
@@ -375,7 +379,7 @@ func (s State) applyAgenda(e Event) State {
 	case AudienceSet:
 		if i, ok := s.Items[b.ID]; ok {
 			i.Restricted, i.Audience, i.Details = b.Restricted, b.Audience, b.Details
-			i.Wider = b.Wider && i.Parent != ""
+			i.Wider, i.Inherited = b.Wider && i.Parent != "", b.Inherited
 			return s.withItem(i)
 		}
 	case ItemStateSet:
@@ -398,7 +402,7 @@ func (s State) applyItemAdded(b ItemAdded, at time.Time) State {
 		item.AddedAt = at
 	}
 	if s.canBeParent(b.Parent, b.ID) {
-		item.Parent, item.Wider = b.Parent, b.Wider
+		item.Parent, item.Wider, item.Inherited = b.Parent, b.Wider, b.Inherited
 	}
 	s = s.withItem(item)
 	s.Agenda = s.agendaWithItemPlaced(b.ID, item.Parent, b.Before)

@@ -235,13 +235,6 @@ func (d *decision) limitAudienceToParent(parent ItemID, allowWider, restricted b
 	return true, audience, nil
 }
 
-// sharesAudience reports whether a sub-item has no audience of its own within its restricted parent, and so follows the
-// parent's. It disregards the parent's reporter, who joins only the parent's audience.
-func sharesAudience(sub, parent AgendaItem, reporter PersonID) bool {
-	return parent.Restricted && sub.Restricted && !sub.Wider &&
-		!slices.ContainsFunc(parent.Audience, func(who PersonID) bool { return who != reporter && !slices.Contains(sub.Audience, who) })
-}
-
 // narrowAudience removes from a sub-item's audience everyone who cannot see the parent item, unless the sub-item's
 // Wider field is set. It returns an error if nobody would be left who can see the sub-item.
 func (d *decision) narrowAudience(item AgendaItem, audience []PersonID) error {
@@ -249,7 +242,7 @@ func (d *decision) narrowAudience(item AgendaItem, audience []PersonID) error {
 		return nil
 	}
 	if !item.Restricted {
-		d.emit("", AudienceSet{ID: item.ID, Restricted: true, Audience: slices.Clone(audience)})
+		d.emit("", AudienceSet{ID: item.ID, Restricted: true, Audience: slices.Clone(audience), Inherited: true})
 		return nil
 	}
 	var left []PersonID
@@ -333,7 +326,7 @@ func (d *decision) restoreItem(c RestoreItem) error {
 		return err
 	}
 	d.emit("", ItemAdded{ID: c.ID, Parent: c.Parent, Before: c.Before, Type: item.Kind, Details: item.Details, Minutes: item.Minutes,
-		Restricted: item.Restricted, Audience: item.Audience, Wider: item.Wider && c.Parent != ""})
+		Restricted: item.Restricted, Audience: item.Audience, Wider: item.Wider && c.Parent != "", Inherited: item.Inherited && c.Parent == item.Parent})
 	if p := d.state.Items[c.Parent]; c.Parent != "" && p.Restricted {
 		return d.narrowAudience(item, p.Audience)
 	}
@@ -345,7 +338,7 @@ func (s State) applyItemMoved(b ItemMoved) State {
 	if !ok || b.Parent != "" && !s.canBeParent(b.Parent, b.ID) {
 		return s
 	}
-	item.Parent = b.Parent
+	item.Parent, item.Inherited = b.Parent, item.Inherited && b.Parent == item.Parent
 	if b.Parent == "" {
 		item.Wider = false
 	}

@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 )
 
 // newDraftWithSubItem returns a draft with the items "alpha" (unrestricted), "beta" (restricted to the secretary, the
@@ -147,7 +148,12 @@ func TestSubItemFollowsItsParentUnlessItIsNarrower(t *testing.T) {
 	if restrict("alpha", chair); !slices.Contains(w.state.Items["delta"].Audience, chair) {
 		t.Error("the chair was added to the parent only")
 	}
+	w.mustDo(t, secretary, meeting.AddItem{ID: "later", Parent: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Phụ lục"}})
+	if restrict("alpha", chair, member); !slices.Contains(w.state.Items["later"].Audience, member) {
+		t.Error("a sub-item that was added later does not follow")
+	}
 	restrict("delta")
+	restrict("alpha") // by mistake; now both lists are equal
 	if restrict("alpha", chair, member); len(w.state.Items["delta"].Audience) != 1 {
 		t.Error("a narrower sub-item was opened")
 	}
@@ -285,4 +291,14 @@ func TestTheAgendaStaysATree(t *testing.T) {
 			}
 		})
 	})
+}
+
+func TestRestrictedHeadingHasNoNotice(t *testing.T) {
+	w := newDraftMeeting(t)
+	w.mustDo(t, secretary, meeting.AddItem{ID: "sub", Parent: "beta", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Bổ nhiệm"}})
+	for item, want := range map[meeting.ItemID]bool{"beta": false, "sub": true} {
+		if slices.Contains(w.state.OfficialRefs(), meeting.OfficialRef{Type: official.Notice, Item: item}) != want {
+			t.Errorf("a notice for %s: want %v", item, want)
+		}
+	}
 }

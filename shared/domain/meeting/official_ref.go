@@ -71,7 +71,7 @@ func (s State) RecordedOfficialRefs() (out []OfficialRef) {
 }
 
 // OfficialRefs lists the documents that the meeting has or can have, in the order of official.AllKinds and then of the
-// agenda. Each restricted item has its own minutes and notice. Once the meeting is closed and no vote can change, each
+// agenda. Each restricted item has its own minutes and, unless it is only a heading, its own notice. Once the meeting is closed and no vote can change, each
 // decided matter has a resolution, and each announced vote a protocol.
 func (s State) OfficialRefs() []OfficialRef {
 	out := []OfficialRef{{Type: official.Minutes}, {Type: official.Notice}, {Type: official.AttendanceList}, {Type: official.Invitation}}
@@ -80,7 +80,10 @@ func (s State) OfficialRefs() []OfficialRef {
 	}
 	for _, id := range s.Agenda {
 		if s.Purpose == ForMeeting && s.Items[id].Restricted {
-			out = append(out, OfficialRef{Type: official.Minutes, Item: id}, OfficialRef{Type: official.Notice, Item: id})
+			out = append(out, OfficialRef{Type: official.Minutes, Item: id})
+			if notice := (OfficialRef{Type: official.Notice, Item: id}); !s.isHeading(id) || len(s.OfficialDocument(notice).Versions) > 0 {
+				out = append(out, notice)
+			}
 		}
 		if s.Purpose == ForMeeting && s.Phase == Closed {
 			out = append(out, s.officialRefsOfVotes(id)...)
@@ -94,6 +97,11 @@ func (s State) OfficialRefs() []OfficialRef {
 	kinds := official.AllKinds()
 	slices.SortStableFunc(out, func(a, b OfficialRef) int { return slices.Index(kinds, a.Type) - slices.Index(kinds, b.Type) })
 	return out
+}
+
+// isHeading reports whether an item only groups its sub-items, so that a notice would have nothing to say about it.
+func (s State) isHeading(id ItemID) bool {
+	return len(s.Contents[id].Conclusions)+len(s.Contents[id].Votes) == 0 && len(s.SubItems(id)) > 0
 }
 
 func (s State) officialRefsOfVotes(item ItemID) (out []OfficialRef) {

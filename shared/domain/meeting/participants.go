@@ -222,7 +222,7 @@ func sortedPeople(who []PersonID) []PersonID {
 	if len(who) == 0 {
 		return nil
 	}
-	return slices.Compact(slices.SortedFunc(slices.Values(who), cmp.Compare[PersonID]))
+	return slices.Compact(slices.SortedStableFunc(slices.Values(who), cmp.Compare[PersonID]))
 }
 
 // withParticipant adds or replaces a participant.

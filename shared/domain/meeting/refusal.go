@@ -41,7 +41,7 @@ const (
 const (
 	MatterSettled      Code = "matter_settled"      // the result must be annulled before another vote
 	VoteUnfinished     Code = "vote_unfinished"     // a vote on the document or matter is open or unannounced
-	TallyMissing       Code = "tally_missing"       // a manual vote was put, and its counts belong to this sitting
+	TallyMissing       Code = "tally_missing"       // a manual vote was put, and must be counted and announced in this sitting
 	LaterVoteExists    Code = "later_vote_exists"   // a later vote on the matter builds on this one
 	RoundDiffers       Code = "round_differs"       // a further round changes its matter, or offers a winner or a filled seat
 	NeedsAmendedText   Code = "needs_amended_text"  // an amendment passed, and the draft has no new version

@@ -31,7 +31,7 @@ func (s State) Vacancies(removed map[PersonID]bool) (out []Vacancy) {
 				readers = append(readers, p)
 			}
 		}
-		slices.SortFunc(readers, func(a, b Participant) int {
+		slices.SortStableFunc(readers, func(a, b Participant) int {
 			return cmp.Or(text.ComparePrecedence(a.Order, b.Order), cmp.Compare(a.Person, b.Person))
 		})
 		candidates := slices.DeleteFunc(slices.Clone(readers), func(p Participant) bool { return p.HasRole(Secretary) })

@@ -66,6 +66,9 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 		if v.State == QuestionDisplayed && d.state.Phase == Paused { // tellers count during a break
 			check.state.Phase = Open
 		}
+		if v.State == QuestionDisplayed && v.Plan.Manual && d.state.Items[c.Item].State == Suspended { // or during another item
+			check.state.Current = c.Item
+		}
 		if err := check.checkVoteCanOpen(c.Item, manual); err != nil {
 			return err
 		}
@@ -165,14 +168,17 @@ func (s State) leftDuringPaperVote(v Voting) (out []PersonID) {
 	return out
 }
 
-// AwaitsManualTally reports whether the question of a show of hands or a paper vote is displayed, and its counts are missing.
-func (s State) AwaitsManualTally() bool {
-	for _, c := range s.Contents {
-		if slices.ContainsFunc(c.Votes, func(v Voting) bool { return v.State == QuestionDisplayed && v.Plan.Manual }) {
-			return true
+// ItemBeingCounted returns the first item with a show of hands or a paper vote that was put and is not announced yet, and whether
+// its counts have been entered. The item is "" if there is none.
+func (s State) ItemBeingCounted() (item ItemID, isTallied bool) {
+	for _, id := range s.Agenda {
+		for _, v := range s.Contents[id].Votes {
+			if v.IsManual() && !v.Plan.InAdvance && (v.State == QuestionDisplayed || v.State == Tallied) {
+				return id, v.State == Tallied
+			}
 		}
 	}
-	return false
+	return "", false
 }
 
 // IsManual reports whether the vote is planned as a show of hands or with paper ballots, or was counted as one.

@@ -164,8 +164,11 @@ func TestPaperBallotsAreCountedInTheirSitting(t *testing.T) {
 	if _, err := w.do(chair, meeting.EndSitting{}); refusalCode(err) != meeting.TallyMissing {
 		t.Fatalf("ending the sitting: %v", err)
 	}
-	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
 	w.mustDo(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: secretVoteID, Tally: newShowOfHandsTally(2, 1, 0)})
+	if _, err := w.do(chair, meeting.EndSitting{}); refusalCode(err) != meeting.TallyMissing {
+		t.Fatalf("ending the sitting before the announcement: %v", err)
+	}
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: secretVoteID})
 	w.mustDo(t, chair, meeting.EndSitting{})
 }

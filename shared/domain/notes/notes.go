@@ -58,7 +58,7 @@ func (s State) LayerIDs() []meeting.LayerID {
 			out = append(out, id)
 		}
 	}
-	slices.SortFunc(out, compareLayerIDs)
+	slices.SortStableFunc(out, compareLayerIDs)
 	return out
 }
 
@@ -68,7 +68,7 @@ func (s State) LayerIDsWithBookmarks() []meeting.LayerID {
 	for id := range s.bookmarks {
 		out = append(out, id)
 	}
-	slices.SortFunc(out, compareLayerIDs)
+	slices.SortStableFunc(out, compareLayerIDs)
 	return slices.Compact(out)
 }
 

@@ -77,7 +77,7 @@ func (s State) ReadingPosition(id meeting.LayerID) (p Position, ok bool) {
 
 // Bookmarks returns the bookmarks in all versions of a document, sorted by page and then version.
 func (s State) Bookmarks(id meeting.LayerID) []Position {
-	return slices.SortedFunc(maps.Values(s.bookmarks[id]), func(a, b Position) int {
+	return slices.SortedStableFunc(maps.Values(s.bookmarks[id]), func(a, b Position) int {
 		return cmp.Or(cmp.Compare(a.Page, b.Page), cmp.Compare(a.Version, b.Version))
 	})
 }
@@ -223,11 +223,11 @@ func (k savedPosition) layerID() meeting.LayerID {
 }
 
 func (s State) savedPositions() (positions, bookmarks []savedPosition) {
-	for _, id := range slices.SortedFunc(maps.Keys(s.readingPositionByLayer), compareLayerIDs) {
+	for _, id := range slices.SortedStableFunc(maps.Keys(s.readingPositionByLayer), compareLayerIDs) {
 		p := s.readingPositionByLayer[id]
 		positions = append(positions, savedPosition{id.Item, id.Document, p.Version, p.Page, p.At, p.OtherVersions})
 	}
-	for _, id := range slices.SortedFunc(maps.Keys(s.bookmarks), compareLayerIDs) {
+	for _, id := range slices.SortedStableFunc(maps.Keys(s.bookmarks), compareLayerIDs) {
 		for _, p := range s.Bookmarks(id) {
 			bookmarks = append(bookmarks, savedPosition{id.Item, id.Document, p.Version, p.Page, p.At, p.OtherVersions})
 		}

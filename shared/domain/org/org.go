@@ -219,7 +219,7 @@ func (s State) Descendants(unit UnitID) (out []UnitID) {
 		if _, ok := s.Units[id]; ok {
 			out = append(out, id)
 		}
-		slices.SortFunc(children[id], func(a, b UnitID) int { return cmp.Compare(sortKeys[a], sortKeys[b]) })
+		slices.SortStableFunc(children[id], func(a, b UnitID) int { return cmp.Compare(sortKeys[a], sortKeys[b]) })
 		for _, child := range children[id] {
 			visit(child)
 		}
@@ -230,7 +230,7 @@ func (s State) Descendants(unit UnitID) (out []UnitID) {
 
 // SortedBodies returns the bodies ordered by name, then ID.
 func (s State) SortedBodies() []Body {
-	return slices.SortedFunc(maps.Values(s.Bodies), func(a, b Body) int {
+	return slices.SortedStableFunc(maps.Values(s.Bodies), func(a, b Body) int {
 		return cmp.Or(cmp.Compare(text.SortKey(a.Name), text.SortKey(b.Name)), cmp.Compare(a.ID, b.ID))
 	})
 }

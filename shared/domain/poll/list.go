@@ -22,7 +22,7 @@ const digestPrefix = "phonghop ballots 1 "
 
 // SortBallotsByToken sorts a ballot list by token, its canonical order.
 func SortBallotsByToken(list []ListedBallot) {
-	slices.SortFunc(list, func(a, b ListedBallot) int { return bytes.Compare(a.Token[:], b.Token[:]) })
+	slices.SortStableFunc(list, func(a, b ListedBallot) int { return bytes.Compare(a.Token[:], b.Token[:]) })
 }
 
 // BallotListDigest returns the SHA-256 of a sorted list, in lower-case hexadecimal. It hashes the line "phonghop

@@ -422,7 +422,7 @@ func (r *Result) decideElection() {
 			in = append(in, i)
 		}
 	}
-	slices.SortFunc(in, func(a, b int) int {
+	slices.SortStableFunc(in, func(a, b int) int {
 		return cmp.Or(cmp.Compare(r.Options[b].Count, r.Options[a].Count), cmp.Compare(a, b))
 	})
 	tied := false

@@ -34,7 +34,7 @@ func Place(strokes []ink.Stroke, version int, maps map[int]Map) map[string]ink.S
 			old = append(old, p.sources[s.ID])
 		}
 	}
-	slices.SortFunc(old, func(a, b mark) int {
+	slices.SortStableFunc(old, func(a, b mark) int {
 		return cmp.Or(a.Version-b.Version, a.Page-b.Page, cmp.Compare(a.box.MinY, b.box.MinY), cmp.Compare(a.ID, b.ID))
 	})
 	for start, end := 0, 0; start < len(old); start = end {

@@ -95,7 +95,7 @@ func (RuleRemoved) Kind() string { return "rule.removed" }
 
 // SortedVotingRules returns the committee's rules ordered by name, then ID.
 func (s State) SortedVotingRules() []Rule {
-	return slices.SortedFunc(maps.Values(s.VotingRules), func(a, b Rule) int {
+	return slices.SortedStableFunc(maps.Values(s.VotingRules), func(a, b Rule) int {
 		return strings.Compare(text.SortKey(a.Name)+string(a.ID), text.SortKey(b.Name)+string(b.ID))
 	})
 }

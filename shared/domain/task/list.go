@@ -54,7 +54,7 @@ func (list List) Len() int { return len(list.tasks) }
 
 // All returns the tasks in order of assignment.
 func (list List) All() []Task {
-	return slices.SortedFunc(maps.Values(list.tasks), func(x, y Task) int {
+	return slices.SortedStableFunc(maps.Values(list.tasks), func(x, y Task) int {
 		return cmp.Or(x.AssignedAt.Compare(y.AssignedAt), cmp.Compare(x.ID, y.ID))
 	})
 }
@@ -167,7 +167,7 @@ func (list *List) evictFinishedTasks() {
 
 // sortedByLastChange returns the tasks, least recently changed first.
 func (list *List) sortedByLastChange() []Task {
-	return slices.SortedFunc(maps.Values(list.tasks), func(x, y Task) int {
+	return slices.SortedStableFunc(maps.Values(list.tasks), func(x, y Task) int {
 		return cmp.Or(x.UpdatedAt.Compare(y.UpdatedAt), cmp.Compare(x.ID, y.ID))
 	})
 }

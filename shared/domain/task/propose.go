@@ -30,7 +30,7 @@ func ProposeFromConclusion(conclusion string, people []roster.Person, today stri
 	sentences := splitSentences(conclusion)
 	for i, s := range sentences {
 		words := tokenize(withFullOfficeName(withFullNames(s, people), people))
-		lead, after := names.findAssignee(words)
+		lead, after := names.findAssignee(words, parseDueDate(s, today) != "")
 		if lead == "" && !assignmentToAName.MatchString(s) {
 			continue
 		}
@@ -39,7 +39,7 @@ func ProposeFromConclusion(conclusion string, people []roster.Person, today stri
 		}
 		p := Proposal{Description: listNumber.ReplaceAllString(s, ""), Assignee: lead, Due: parseDueDate(s, today)}
 		if p.Due == "" && i+1 < len(sentences) && deadlineClause.MatchString(sentences[i+1]) {
-			if other, _ := names.findAssignee(tokenize(sentences[i+1])); other == "" {
+			if other, _ := names.findAssignee(tokenize(sentences[i+1]), true); other == "" {
 				p.Due = parseDueDate(sentences[i+1], today)
 			}
 		}
@@ -135,6 +135,9 @@ type tokenizedPersonName struct {
 // sorted longest first.
 type namesByFirstWord map[string][]tokenizedPersonName
 
+// officeLevel matches the name of an office that ends with its level, which conclusions usually omit.
+var officeLevel = regexp.MustCompile(`^(Văn phòng .+) (xã|phường|đặc khu|tỉnh|thành phố)$`)
+
 func indexNamesByFirstWord(people []roster.Person) namesByFirstWord {
 	people = slices.Clone(people)
 	text.SortPeople(people, func(p roster.Person) (int, string, string) { return p.Order, p.Name, string(p.ID) })
@@ -155,6 +158,7 @@ func indexNamesByFirstWord(people []roster.Person) namesByFirstWord {
 	for _, p := range people {
 		if p.Kind != roster.KindProjector && !p.IsOutsider() {
 			add(p.Unit, p.ID)
+			add(officeLevel.ReplaceAllString(p.Unit, "$1"), p.ID)
 		}
 	}
 	for _, same := range out {
@@ -189,15 +193,16 @@ func startsWithAgreement(words []string) bool {
 }
 
 // findAssignee returns the person whose name starts the sentence or follows a verb such as "giao" (assign). It skips
-// job titles before the name. nextIndex is the index of the word after the name.
-func (index namesByFirstWord) findAssignee(words []string) (who PersonID, nextIndex int) {
+// job titles before the name. nextIndex is the index of the word after the name. Without a deadline, somebody who only agrees
+// is no assignee.
+func (index namesByFirstWord) findAssignee(words []string, hasDue bool) (who PersonID, nextIndex int) {
 	for start := range words {
 		if start > 0 && !slices.Contains(assignmentVerbs, words[start-1]) {
 			continue
 		}
 		for i := start; i < len(words); i++ {
 			who, n := index.matchNameAt(words, i)
-			if who != "" && i == 0 && startsWithAgreement(words[n:]) {
+			if who != "" && i == 0 && !hasDue && startsWithAgreement(words[n:]) {
 				break
 			}
 			if who != "" {
@@ -298,7 +303,7 @@ func (t Task) DescriptionNamesFormerAssignee() bool {
 		return false
 	}
 	found := ProposeFromConclusion(t.Description, []roster.Person{{ID: "0", Name: t.Assignee.Name, Unit: t.Assignee.Unit, Order: 1}}, "")
-	return len(found) > 0 && found[0].Assignee == ""
+	return len(found) > 0 && found[0].Assignee == "" && !strings.HasSuffix(assignmentToAName.FindString(found[0].Description), "các ")
 }
 
 // DescriptionStatesDue reports whether the deadline in the description is the task's due date.

@@ -29,6 +29,7 @@ func TestPropose(t *testing.T) {
 	for conclusion, want := range map[string]string{
 		"UBND phường Tân Mai thống nhất thông qua dự thảo kế hoạch.": "",
 		"UBND phường Tân Mai nhất trí giao Sở Xây dựng rà soát.":     "xd []",
+		"Sở Tài chính thống nhất số liệu trước ngày 15/12/2026.":     "tc [] 2026-12-15",
 		"Giao Sở Tài chính thống nhất số liệu.":                      "tc []",
 		"Giao Sở Tài chính chủ trì, phối hợp với Sở Xây dựng, Sở Nội vụ và các đơn vị liên quan hoàn thiện phương án, trình Ủy ban trước ngày 15/12/2026.": "tc [xd nv] 2026-12-15",
 		"2. Sở Xây dựng khẩn trương rà soát, báo cáo chậm nhất ngày 5 tháng 12 năm 2026":                                                                   "xd [] 2026-12-05",
@@ -103,8 +104,9 @@ func TestProposalFindsAPersonByGivenName(t *testing.T) {
 }
 
 func TestOnlyOfficeIsFoundByItsShortName(t *testing.T) {
-	people := []roster.Person{{ID: "ha", Name: "Lê Thu Hà", Unit: "Văn phòng HĐND và UBND"}}
-	for sentence, want := range map[string]roster.PersonID{"Giao Văn phòng lập lịch trực": "ha", "Giao Văn phòng Đảng ủy lập lịch trực": ""} {
+	people := []roster.Person{{ID: "ha", Name: "Lê Thu Hà", Unit: "Văn phòng HĐND và UBND xã"}}
+	for sentence, want := range map[string]roster.PersonID{"Giao Văn phòng HĐND và UBND trình HĐND xã": "ha",
+		"Giao Văn phòng lập lịch trực": "ha", "Giao Văn phòng Đảng ủy lập lịch trực": ""} {
 		if got := task.ProposeFromConclusion(sentence, people, "2027-01-02"); len(got) != 1 || got[0].Assignee != want {
 			t.Errorf("%q: got %+v", sentence, got)
 		}
@@ -117,6 +119,7 @@ func TestDescriptionNamesFormerAssignee(t *testing.T) {
 		"Giao Sở Xây dựng hoàn thiện đề án.": true,
 		"Giao đ/c Nam hoàn thiện đề án.":     false,
 		"Giao Sở Y tế hoàn thiện đề án.":     false,
+		"Giao các sở, ngành rà soát.":        false,
 		"Hoàn thiện đề án giao thông.":       false,
 	} {
 		x := task.Task{Description: description, Assignee: task.Party{Name: "Lê Văn Nam", Unit: "Sở Y tế"}}

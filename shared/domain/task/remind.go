@@ -224,7 +224,7 @@ type ReminderDigest struct {
 
 // GroupRemindersByPerson groups reminders by recipient, sorted by person ID.
 func GroupRemindersByPerson(reminders []Reminder) []ReminderDigest {
-	reminders = slices.SortedFunc(slices.Values(reminders), func(a, b Reminder) int {
+	reminders = slices.SortedStableFunc(slices.Values(reminders), func(a, b Reminder) int {
 		days := cmp.Compare(b.Days, a.Days) // longest overdue or pending first
 		if a.Reason == DueSoon {
 			days = -days

@@ -82,7 +82,7 @@ func ComputeStats(tasks []Task, calendar workday.Calendar, now time.Time) []Stat
 		}
 		by[key] = f
 	}
-	return slices.SortedFunc(maps.Values(by), func(a, b Stats) int {
+	return slices.SortedStableFunc(maps.Values(by), func(a, b Stats) int {
 		return cmp.Or(cmp.Compare(a.Unit, b.Unit), cmp.Compare(a.Month, b.Month))
 	})
 }

@@ -189,7 +189,7 @@ func holidays(year int) []time.Time {
 		}
 		out = append(out, l.hungKingsDay.dateInYear(year))
 	}
-	slices.SortFunc(out, time.Time.Compare)
+	slices.SortStableFunc(out, time.Time.Compare)
 	for _, day := range slices.Clone(out) {
 		if !isWeekend(day) {
 			continue

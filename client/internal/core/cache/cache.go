@@ -382,7 +382,7 @@ func (s *Store) evictionCandidates(neededBytes int64, includeProtected bool) []s
 			all = append(all, candidate{name, f, safe})
 		}
 	}
-	slices.SortFunc(all, func(a, b candidate) int {
+	slices.SortStableFunc(all, func(a, b candidate) int {
 		if a.safe != b.safe {
 			if b.safe {
 				return -1

@@ -31,7 +31,7 @@ func meetingsByPriority(lookup meetingLookup, subscribed map[string]bool) []stri
 	for id := range subscribed {
 		ids = append(ids, id)
 	}
-	slices.SortFunc(ids, func(a, b string) int {
+	slices.SortStableFunc(ids, func(a, b string) int {
 		x, _ := lookup(a)
 		y, _ := lookup(b)
 		return cmp.Or(cmp.Compare(rank(a), rank(b)), x.Starts.Compare(y.Starts), cmp.Compare(a, b))

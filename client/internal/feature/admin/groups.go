@@ -38,7 +38,7 @@ func (svc *RoomService) Groups() []Group {
 		}
 		groups = append(groups, g)
 	}
-	slices.SortFunc(groups, func(a, b Group) int {
+	slices.SortStableFunc(groups, func(a, b Group) int {
 		return cmp.Or(cmp.Compare(text.SortKey(a.Name), text.SortKey(b.Name)), cmp.Compare(a.ID, b.ID))
 	})
 	return groups

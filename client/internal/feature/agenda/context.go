@@ -279,7 +279,7 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 	out.Me = me
 	out.IsChair = s.MayChair(c.Me) || me.HasRole(meeting.Chair)
 	out.IsDeputyChair = out.IsChair && IsSittingInProgress(s.Phase) && !s.MayChair(c.Me)
-	out.HasSeveralSittings = len(s.Sittings) > 1 || s.Phase == meeting.Adjourned
+	out.HasSeveralSittings, out.SittingCount = len(s.Sittings) > 1 || s.Phase == meeting.Adjourned, len(s.Sittings)
 	out.IsSecretary = me.HasRole(meeting.Secretary)
 	out.IsProjector = me.HasRole(meeting.Projector)
 	out.Invitation, out.CheckIn = c.invitation(), c.checkIn()

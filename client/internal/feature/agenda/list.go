@@ -73,9 +73,9 @@ var groupedMeetings = memo.New("meeting list", func(in listInput) (out MeetingsV
 	byStart := func(a, b MeetingRow) int {
 		return cmp.Or(cmp.Compare(a.Starts.Unix(), b.Starts.Unix()), cmp.Compare(a.ID, b.ID))
 	}
-	slices.SortFunc(out.Running, byStart)
-	slices.SortFunc(out.Upcoming, byStart)
-	slices.SortFunc(out.Past, func(a, b MeetingRow) int { return byStart(b, a) })
+	slices.SortStableFunc(out.Running, byStart)
+	slices.SortStableFunc(out.Upcoming, byStart)
+	slices.SortStableFunc(out.Past, func(a, b MeetingRow) int { return byStart(b, a) })
 	return out
 })
 

@@ -180,6 +180,7 @@ type MeetingView struct {
 	OpenedAt time.Time
 	// HasSeveralSittings is true once the meeting has been adjourned.
 	HasSeveralSittings bool
+	SittingCount       int // including the one in progress
 	// BreakEndsAt is the planned end of the break, or zero if unknown.
 	BreakEndsAt time.Time
 	Now         time.Time // server time
@@ -211,3 +212,6 @@ type PresentationView struct {
 	// PageTurnUnsent means that the user's last page turn has not reached the server.
 	PageTurnUnsent bool
 }
+
+// HasPresentation is false for an item without reporter and documents, whose presenter only holds the controls.
+func (i ItemRow) HasPresentation() bool { return i.ReporterName != "" || len(i.Documents) > 0 }

@@ -24,6 +24,9 @@ type WaitingForChair struct {
 	// DraftConclusions counts the unapproved conclusions of all items. Guests counts the running item's guests who have
 	// not been called in.
 	DraftConclusions, Guests int
+	// CountedItem and IsTallied are the results of meeting.State.ItemBeingCounted.
+	CountedItem meeting.ItemID
+	IsTallied   bool
 	// VoteOpen is true while a vote on the running item accepts ballots. VotedCount of VoterCount people have voted.
 	VoteOpen               bool
 	VotedCount, VoterCount int
@@ -42,6 +45,7 @@ func (c MeetingContext) WaitingForChair() WaitingForChair {
 	}
 	out := WaitingForChair{Meeting: c.ID}
 	out.DraftConclusions = len(c.ItemsWithDraftConclusion())
+	out.CountedItem, out.IsTallied = s.ItemBeingCounted()
 	if s.Current == "" {
 		if open := s.OpenQuestions(c.Me); len(open) > 0 {
 			out.EarlierQuestions, out.QuestionItem = len(open), open[0].Item

@@ -72,7 +72,7 @@ func (svc *Service) remapLayerToVersion(meetingID string, layerID meeting.LayerI
 	for _, p := range pages {
 		now.unmatchedPages = append(now.unmatchedPages, *p)
 	}
-	slices.SortFunc(now.unmatchedPages, func(a, b UnmatchedAnnotatedPage) int {
+	slices.SortStableFunc(now.unmatchedPages, func(a, b UnmatchedAnnotatedPage) int {
 		return cmp.Or(cmp.Compare(a.Position.Place.Version, b.Position.Place.Version), cmp.Compare(a.Position.Place.Page, b.Position.Place.Page))
 	})
 	svc.remappedLayers[key] = now

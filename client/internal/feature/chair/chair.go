@@ -40,7 +40,7 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	out.CanExtendBreak = s.Phase == meeting.Paused && c.WouldAcceptCommand(meeting.PauseSitting{})
 	out.CanEndBreak = c.WouldCommandChangeState(meeting.ResumeSitting{})
 	out.CanEndSitting = c.WouldCommandChangeState(meeting.EndSitting{}) ||
-		s.AwaitsManualTally() && (out.CanStartBreak || out.CanEndBreak) // the refusal says what to do
+		out.Waiting.CountedItem != "" // the console then says what to do first
 	out.CanUndoSittingOpening = c.WouldCommandChangeState(meeting.EndSitting{Undo: true})
 	out.CanCloseMeeting = c.WouldCommandChangeState(meeting.Close{})
 	out.ProjectorMode, out.CanSetProjectorMode, out.HasSeats = s.ProjectorView, c.WouldAcceptCommand(meeting.SetProjectorView{}), s.Seating.Shape != seating.NoSeatingPlan
@@ -191,7 +191,7 @@ func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 			return st
 		case v.WasAnnounced() || c.State.Contents[item].MatterOf(v).IsSettled():
 			continue
-		case v.State == meeting.QuestionDisplayed && (posed.Kind == "" || !v.Plan.Manual && v.Posed.After(posedAt)): // as on the projector
+		case v.State == meeting.QuestionDisplayed && (posed.Kind == "" || v.Posed.After(posedAt)): // as on the projector
 			st.Kind, st.LabelTranslationKey = StepOpenVote, "vote.chair.open"
 			st.command = meeting.OpenVote{Item: item, Vote: v.ID, PlanDigest: v.Plan.Digest()}
 			if v.Plan.Manual {

@@ -62,12 +62,12 @@ func pickMeetingForProjector(list []protocol.MeetingSummary, now time.Time) (m p
 	latest := func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(b.Since.Compare(a.Since), b.Starts.Compare(a.Starts), cmp.Compare(a.ID, b.ID))
 	}
-	slices.SortFunc(running, func(a, b protocol.MeetingSummary) int {
+	slices.SortStableFunc(running, func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(cmp.Compare(len(b.Roles), len(a.Roles)), latest(a, b))
 	})
-	slices.SortFunc(stale, latest)
-	slices.SortFunc(ended, latest)
-	slices.SortFunc(next, func(a, b protocol.MeetingSummary) int {
+	slices.SortStableFunc(stale, latest)
+	slices.SortStableFunc(ended, latest)
+	slices.SortStableFunc(next, func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(cmp.Compare(away(a), away(b)), cmp.Compare(a.ID, b.ID))
 	})
 	if len(next) > 0 && away(next[0]) < meetingEndedMessageDuration {

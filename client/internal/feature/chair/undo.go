@@ -22,6 +22,7 @@ type itemUndoState struct {
 	item         meeting.ItemID
 	leftByPerson meeting.PersonID
 	leftAt       time.Time
+	sitting      int                    // the number of sittings so far
 	speakerQueue []floor.RequestToSpeak // the interrupted speaker is first
 	presenter    meeting.PersonID
 	calledGuests []meeting.PersonID // guests who were called in; guestsInRoom holds those present
@@ -38,7 +39,7 @@ func (svc *Service) SubmitWithUndo(meetingID string, cmd meeting.Command) (err e
 		return err
 	}
 	undo := captureUndoState(s, was)
-	undo.meetingID, undo.leftByPerson, undo.leftAt = meetingID, v.Me.ID, svc.device.Now()
+	undo.meetingID, undo.leftByPerson, undo.leftAt, undo.sitting = meetingID, v.Me.ID, svc.device.Now(), len(s.Sittings)
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.undoState = undo
@@ -93,7 +94,8 @@ func (svc *Service) undoableItem(v session.View, meetingID string) meeting.ItemI
 	svc.mu.Unlock()
 	now := svc.device.Now()
 	s := newMeetingContext(v, meetingID, now)
-	if undo.meetingID != meetingID || undo.leftByPerson != v.Me.ID || now.Sub(undo.leftAt) >= itemChangeUndoWindow || s.State.Current == undo.item || !s.WouldAcceptCommand(resumeItemCommand(undo.item)) {
+	if undo.meetingID != meetingID || undo.leftByPerson != v.Me.ID || now.Sub(undo.leftAt) >= itemChangeUndoWindow ||
+		undo.sitting != len(s.State.Sittings) || s.State.Current == undo.item || !s.WouldAcceptCommand(resumeItemCommand(undo.item)) {
 		return ""
 	}
 	return undo.item

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"phonghop/client/internal/core/device"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
 	"phonghop/shared/replica"
 )
 
@@ -22,8 +22,12 @@ const (
 
 // RefusedText is what the user typed into a queued command that the server refused later.
 type RefusedText struct {
-	ID   string `json:"id"`   // of the command
-	Code string `json:"code"` // see device.TranslatableErrorCode
+	ID      string `json:"id"`                // of the command
+	Meeting string `json:"meeting,omitempty"` // "" for a task
+	Kind    string `json:"kind"`              // of the command
+	// Code and What are those of the meeting.Refusal.
+	Code string `json:"code"`
+	What string `json:"what,omitempty"`
 	Text string `json:"text"`
 }
 
@@ -43,8 +47,10 @@ func (svc *Service) DiscardRefusedText(id string) {
 
 func (svc *Service) onCommandRefused(r replica.RefusedCommand) (handled bool) {
 	if text := typedText(r.Command); utf8.RuneCountInString(text) >= minRefusedText {
+		stream, _ := protocol.ParseStream(r.Stream)
+		refused := RefusedText{ID: r.ID, Meeting: stream.Meeting, Kind: r.Command.Kind(), Code: r.Code, What: r.What, Text: text}
 		svc.changeRefused(func(all []RefusedText) []RefusedText {
-			return append(all[max(0, len(all)+1-maxRefusedTexts):], RefusedText{r.ID, device.TranslatableErrorCode(r.Code), text})
+			return append(all[max(0, len(all)+1-maxRefusedTexts):], refused)
 		})
 	}
 	return false
@@ -66,8 +72,13 @@ func typedText(c meeting.Command) string {
 	var fields struct {
 		Text, Reason, Description string
 		Ballot                    poll.Ballot
+		Ballots                   []poll.Ballot
 	}
 	data, _ := json.Marshal(c)        // it was sent as JSON
 	_ = json.Unmarshal(data, &fields) // a field of another type is skipped
-	return strings.TrimSpace(strings.Join([]string{fields.Description, fields.Text, fields.Reason, fields.Ballot.Remark}, "\n"))
+	texts := []string{fields.Description, fields.Text, fields.Reason}
+	for _, b := range append(fields.Ballots, fields.Ballot) {
+		texts = append(texts, b.Remark)
+	}
+	return strings.TrimSpace(strings.Join(texts, "\n"))
 }

@@ -15,15 +15,16 @@ import (
 func TestTextOfARefusedCommandIsKeptUntilDiscarded(t *testing.T) {
 	const text = "Đề nghị sửa số liệu ở mục 2."
 	for command, isKept := range map[meeting.Command]bool{
-		&meeting.CommentOnOfficial{Text: text}:               true,
-		&meeting.ReturnOfficial{Reason: text}:                true,
-		&meeting.RecordConclusion{Text: text}:                true,
-		&meeting.CastVote{Ballot: poll.Ballot{Remark: text}}: true,
-		&task.Submit{Message: task.Message{Text: text}}:      true,
-		&task.Assign{Description: text}:                      true,
-		meeting.AskQuestion{Text: text}:                      false,
-		meeting.CancelVote{Reason: "Nhầm"}:                   false,
-		nil:                                                  false,
+		&meeting.CommentOnOfficial{Text: text}:                                  true,
+		&meeting.ReturnOfficial{Reason: text}:                                   true,
+		&meeting.RecordConclusion{Text: text}:                                   true,
+		&meeting.CastVote{Ballot: poll.Ballot{Remark: text}}:                    true,
+		&task.Submit{Message: task.Message{Text: text}}:                         true,
+		&meeting.AnswerConsultation{Ballots: []poll.Ballot{{}, {Remark: text}}}: true,
+		&task.Assign{Description: text}:                                         true,
+		meeting.AskQuestion{Text: text}:                                         false,
+		meeting.CancelVote{Reason: "Nhầm"}:                                      false,
+		nil:                                                                     false,
 	} {
 		d := devicetest.New(t, session.View{}, time.Now())
 		svc := New(d)

@@ -53,6 +53,7 @@ const (
 	IssueOfficial
 	ReadOfficial // one row for all unread documents
 	RecoverText  // of a refused command
+	ReadRestoreReport
 	ReadAuditAlert
 	AcceptUnitDraft
 	ApproveExport
@@ -94,16 +95,19 @@ type Sources struct {
 	Refused     []drafts.RefusedText
 }
 
-// Build returns the rows: late ones first, then by due date, then those without one. Equal rows keep their order.
+// Build returns the rows: those about lost work first, then late ones, then by due date, then those without one. Equal rows keep their order.
 func Build(s Sources) []Row {
-	rows := slices.Concat(s.refusedRows(), s.roleRows(), s.officialRows(), s.pollRows(), s.meetingRows(), s.submissionRows(), s.taskRows(),
-		s.updateRows())
+	rows := slices.Concat(s.roleRows(), s.officialRows(), s.pollRows(), s.meetingRows(), s.submissionRows(), s.taskRows(), s.updateRows())
 	rank := func(r Row) int { return slices.Index([]bool{r.IsLate, !r.Due.IsZero(), true}, true) }
 	slices.SortStableFunc(rows, func(a, b Row) int { return cmp.Or(rank(a)-rank(b), a.Due.Compare(b.Due)) })
-	return rows
+	return append(s.lossRows(), rows...)
 }
 
-func (s Sources) refusedRows() (out []Row) {
+// lossRows tells of work that the server does not have.
+func (s Sources) lossRows() (out []Row) {
+	if st := s.Meetings.Status; st.ResentNotes > 0 || st.LostTitles != "" || !st.RestoredTo.IsZero() {
+		out = append(out, Row{Kind: ReadRestoreReport})
+	}
 	for _, t := range s.Refused {
 		firstLine, _, _ := strings.Cut(t.Text, "\n")
 		out = append(out, Row{Kind: RecoverText, Title: firstLine, Refused: t})

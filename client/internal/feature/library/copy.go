@@ -110,7 +110,7 @@ func (svc *Service) AudienceChoices() (people []device.PersonRow, groups []Peopl
 		}
 		groups = append(groups, group)
 	}
-	slices.SortFunc(groups, func(a, b PeopleGroup) int { return slices.Compare(a.People, b.People) }) // map order is random
+	slices.SortStableFunc(groups, func(a, b PeopleGroup) int { return slices.Compare(a.People, b.People) }) // map order is random
 	sortByTitle(groups, func(g PeopleGroup) string { return g.Name })
 	return people, groups
 }

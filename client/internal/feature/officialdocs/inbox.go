@@ -54,8 +54,8 @@ func (svc *Service) Unread() []InboxEntry {
 	})
 }
 
-// MarkRead removes entries from Unread.
-func (svc *Service) MarkRead(entries []InboxEntry) {
+// markRead removes entries from Unread.
+func (svc *Service) markRead(entries []InboxEntry) {
 	const maxReadHashes = 200 // far more than an office issues while a document is new
 	login := svc.device.CurrentLogin()
 	if len(entries) == 0 || login == nil {
@@ -84,7 +84,7 @@ func buildEntries(v session.View, now time.Time, needAction bool) (out []InboxEn
 					continue
 				}
 				e := InboxEntry{MeetingTitle: m.Title, IsExternal: i == 0, IsNew: !needAction && now.Before(n.Until), until: n.Until, hash: n.Hash,
-					Row: Row{Target: Target{Meeting: m.ID, Ref: n.Ref()}, Subject: n.Subject,
+					Row: Row{Target: Target{Meeting: m.ID, Ref: n.Ref()}, Subject: n.Subject, ItemNumber: n.ItemNumber,
 						State: n.State, Step: n.Step, Returned: n.Returned, Number: n.Number.Text(n.Symbol), Date: n.Number.Day()}}
 				if n.Step == official.StepComment {
 					e.CommentsUntil = n.Until

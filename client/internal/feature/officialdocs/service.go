@@ -69,11 +69,19 @@ func (svc *Service) onLoginStart(login *device.Login) {
 
 // onCommandRefused gives a queued command the same message as one that is refused at once.
 func (svc *Service) onCommandRefused(r replica.RefusedCommand) (handled bool) {
-	code := specificCodes[meeting.Refusal{Code: meeting.Code(r.Code), What: r.What}]
-	if handled = code != "" && r.Command != nil && strings.HasPrefix(r.Command.Kind(), "official."); handled {
-		svc.device.PostNotice(device.UserNotice{ErrorCode: code})
+	if r.Command == nil || SpecificCode(r.Command.Kind(), r.Code, r.What) == "" {
+		return false
 	}
-	return handled
+	svc.device.PostNotice(device.UserNotice{ErrorCode: SpecificCode(r.Command.Kind(), r.Code, r.What)})
+	return true
+}
+
+// SpecificCode returns the error code whose message gives the remedy for a refused command on a document, or "".
+func SpecificCode(commandKind, code, what string) string {
+	if !strings.HasPrefix(commandKind, "official.") {
+		return ""
+	}
+	return specificCodes[meeting.Refusal{Code: meeting.Code(code), What: what}]
 }
 
 func (svc *Service) meetingContext(meetingID string) agenda.MeetingContext {
@@ -117,7 +125,7 @@ func (svc *Service) Document(meetingID string, ref meeting.OfficialRef) View {
 			return session.Fetch(ctx, s, protocol.GetOfficialStatus.At(meetingID, string(ref.Type)).ForDocument(ref))
 		})
 	}
-	svc.MarkRead(slices.DeleteFunc(svc.Unread(), func(e InboxEntry) bool { return e.Meeting != meetingID || e.Ref != ref }))
+	svc.markRead(slices.DeleteFunc(svc.Unread(), func(e InboxEntry) bool { return e.Meeting != meetingID || e.Ref != ref }))
 	out := BuildView(c, ref, known.status)
 	out.StatusErrorCode = known.errorCode
 	return out

@@ -48,7 +48,7 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 			out = append(out, Warning{Key: key, List: strings.Join(values, ", ")})
 		}
 	}
-	var withUnsavedText []string
+	var withUnsavedText, neverOpened []string
 	for _, i := range items {
 		if isPrinted := i.ID == v.Ref.Item || v.Ref.Item == "" && !i.Restricted; !isPrinted || !v.isOpenRecord() {
 			continue
@@ -56,12 +56,17 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 		if slices.ContainsFunc(unsaved, func(u agenda.ItemRow) bool { return u.ID == i.ID }) {
 			withUnsavedText = append(withUnsavedText, i.Number)
 		}
+		if i.State == meeting.Waiting && i.Conclusion.Text != "" && i.Conclusion.ApprovedAt.IsZero() { // it may be a prepared text
+			neverOpened = append(neverOpened, i.Number)
+		}
 		if v.Ref.Type == official.Notice && hasOutdatedTasks(v.Meeting, i.ID) {
 			out = append(out, Warning{"issuing.outdated_tasks", i.Number, i.ID})
 		}
 	}
 	add("issuing.unsaved_help", withUnsavedText)
+	add("issuing.concluded_unopened", neverOpened)
 	add("issuing.absent_speakers", v.absentSpeakers)
+	add("issuing.omitted_assignees", v.omittedAssignees)
 	add("issuing.changed_figures", v.changedFigures)
 	add("issuing.passed_by_tie", v.tiedQuestions)
 	return out

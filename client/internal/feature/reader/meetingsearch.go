@@ -73,7 +73,7 @@ func (svc *Service) OrganizationUnits() (out []string) {
 			out = append(out, p.Unit)
 		}
 	}
-	slices.SortFunc(out, func(a, b string) int { return cmp.Or(cmp.Compare(text.SortKey(a), text.SortKey(b)), cmp.Compare(a, b)) })
+	slices.SortStableFunc(out, func(a, b string) int { return cmp.Or(cmp.Compare(text.SortKey(a), text.SortKey(b)), cmp.Compare(a, b)) })
 	return slices.Compact(out)
 }
 
@@ -280,7 +280,7 @@ func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session,
 func searchOrder(view session.View) []protocol.MeetingSummary {
 	all := slices.Concat(view.MeetingList, view.NonMeetings)
 	all = slices.DeleteFunc(all, func(m protocol.MeetingSummary) bool { return meeting.IsShelfID(m.ID) })
-	slices.SortFunc(all, func(a, b protocol.MeetingSummary) int {
+	slices.SortStableFunc(all, func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(b.Starts.Compare(a.Starts), cmp.Compare(a.ID, b.ID))
 	})
 	return append(view.Shelves(), all...)

@@ -76,7 +76,7 @@ func chairsUserMayAssignFor(v session.View) (out []device.PersonRow) {
 			}
 		}
 	}
-	slices.SortFunc(out, func(a, b device.PersonRow) int {
+	slices.SortStableFunc(out, func(a, b device.PersonRow) int {
 		return cmp.Or(text.ComparePrecedence(a.Precedence, b.Precedence), strings.Compare(string(a.ID), string(b.ID)))
 	})
 	return out

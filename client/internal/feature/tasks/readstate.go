@@ -159,7 +159,7 @@ func (m *seenTaskTracker) takeTasksNeedingAlert(s taskRowContext) (out []task.Ta
 		m.saved.LastAlertedChangeAt = last
 		m.runAsync(m.save)
 	}
-	slices.SortFunc(out, func(a, b task.Task) int { return b.UpdatedAt.Compare(a.UpdatedAt) })
+	slices.SortStableFunc(out, func(a, b task.Task) int { return b.UpdatedAt.Compare(a.UpdatedAt) })
 	return out
 }
 

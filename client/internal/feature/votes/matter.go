@@ -55,7 +55,8 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll p
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
 		out.Obstacle = c.openingObstacle(item, v)
 		state := c.State.Items[item].State
-		out.NeedsItemRestart = !v.Plan.InAdvance && c.State.Phase != meeting.Closed && (state == meeting.Done || state == meeting.Suspended)
+		out.NeedsItemRestart = !v.Plan.InAdvance && c.State.Phase != meeting.Closed && (state == meeting.Done || state == meeting.Suspended) &&
+			(v.State != meeting.QuestionDisplayed || !v.Plan.Manual || state == meeting.Done) // its counts can be entered
 	}
 	for _, r := range roll.Recused {
 		out.RecusedNames = append(out.RecusedNames, c.PersonName(r.Person))

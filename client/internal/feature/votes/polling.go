@@ -408,7 +408,7 @@ func (c meetingContext) buildVoteOnProjector(item meeting.ItemID, v meeting.Voti
 func (c meetingContext) sortByPrecedence(people []meeting.PersonID) []meeting.PersonID {
 	if len(people) > 1 {
 		rank := ranks.Get(c.View.Memo, c.ID, c.ForPeople())
-		slices.SortFunc(people, func(a, b meeting.PersonID) int { return cmp.Or(rank[a]-rank[b], cmp.Compare(a, b)) })
+		slices.SortStableFunc(people, func(a, b meeting.PersonID) int { return cmp.Or(rank[a]-rank[b], cmp.Compare(a, b)) })
 	}
 	return people
 }

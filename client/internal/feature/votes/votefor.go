@@ -25,6 +25,8 @@ func (svc *Service) CastBallotFor(ref agenda.VoteRef, who meeting.PersonID, b po
 	switch {
 	case !ok:
 		return device.NewError(protocol.CodeNotFound)
+	case !v.Closed.IsZero():
+		return device.NewError(CodeBallotLate)
 	case !mc.canVoteForOthers(v):
 		return device.NewError(meeting.NotAllowed)
 	}

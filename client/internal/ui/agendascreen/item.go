@@ -41,7 +41,7 @@ func (v *Page) buildItem() fyne.CanvasObject {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.Clock}, Title: itemTimeLeft(i)}
 		if name := m.Presenting.PresenterName; m.Presenting.PresenterIsAbsent {
 			data.Subtitle = i18n.Join(": ", i18n.T("chair.presenter_absent"), name)
-		} else if name != "" {
+		} else if name != "" && i.HasPresentation() {
 			data.Subtitle = i18n.Join(": ", i18n.T("agenda.presenting_now"), name)
 		}
 		objects = append(objects, v.withFollowButton(widget.NewCard(data, nil)))

@@ -1,6 +1,7 @@
 package chairscreen
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -125,7 +126,11 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 // itemAction returns the handler of a button that changes the state of an item.
 func (s *Screen) itemAction(label string, i agenda.ItemRow, leavesRunningItem bool, to meeting.ItemState) func() {
 	do := func() {
-		s.closePagesAndShowResult(s.services.Chair.SubmitWithUndo(s.meetingID, meeting.SetItemState{Item: i.ID, To: to}))
+		cmd := meeting.SetItemState{Item: i.ID, To: to}
+		if current, _ := s.currentItem(); to == meeting.Running && i.State == meeting.Suspended && current.Conclusion.ApprovedAt.IsZero() {
+			cmd.Previous = meeting.Suspended // going back interrupts the running item
+		}
+		s.closePagesAndShowResult(s.services.Chair.SubmitWithUndo(s.meetingID, cmd))
 	}
 	if !leavesRunningItem {
 		return do
@@ -185,10 +190,26 @@ func (s *Screen) buildActingSecretaryList() fyne.CanvasObject {
 }
 
 func (s *Screen) confirmEndSitting() {
-	s.shell.Confirm(s.withWaitingPeople(widget.Confirmation{Title: i18n.T("chair.end_sitting_ask"), HelpText: i18n.T("chair.end_sitting_help"), YesLabel: i18n.T("chair.end_sitting"), NoLabel: i18n.T("common.cancel")}),
-		func() {
-			s.closePagesAndShowResult(s.services.Chair.SubmitForSitting(s.meetingID, meeting.EndSitting{}))
-		})
+	if item, ok := s.findItem(s.view.Waiting.CountedItem); ok {
+		s.shell.Confirm(widget.Confirmation{Title: i18n.T("chair.count_first", item.Number), HelpText: i18n.Refusal(string(meeting.TallyMissing)),
+			YesLabel: i18n.T("agenda.item", item.Number), NoLabel: i18n.T("common.close")}, func() { s.openItem(item.ID) })
+		return
+	}
+	ask := widget.Confirmation{Title: i18n.T("chair.end_sitting_ask"), HelpText: i18n.T("chair.end_sitting_help"),
+		YesLabel: i18n.T("chair.end_sitting"), NoLabel: i18n.T("common.cancel")}
+	item, _ := s.currentItem()
+	next := s.view.NextStep.Kind
+	isDecided := s.view.Stage == chair.StageConclusion && (next == chair.StepNextItem || next == chair.StepEndLastItem)
+	if isDecided { // otherwise the next sitting would begin with it
+		ask.HelpText = i18n.T("chair.end_sitting_and_item", item.Number)
+	}
+	s.shell.Confirm(s.withWaitingPeople(ask), func() {
+		var err error
+		if isDecided {
+			err = s.services.Chair.SubmitWithUndo(s.meetingID, meeting.SetItemState{Item: item.ID, To: meeting.Done})
+		}
+		s.closePagesAndShowResult(cmp.Or(err, s.services.Chair.SubmitForSitting(s.meetingID, meeting.EndSitting{})))
+	})
 }
 
 func (s *Screen) confirmCloseMeeting() {

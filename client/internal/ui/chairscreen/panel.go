@@ -89,6 +89,7 @@ func (p *panel) speaker() speakers.Speaker {
 
 // activity returns the current activity: a vote, a speech or a presentation.
 func (p *panel) activity() (caption, name string) {
+	item, _ := p.screen.currentItem()
 	switch s := p.screen; {
 	case p.speaker().ID != "":
 		return i18n.T("floor.speaks"), p.speaker().Name
@@ -96,7 +97,7 @@ func (p *panel) activity() (caption, name string) {
 		return i18n.T("agenda.item", s.floor.View().ItemNumber), i18n.T("vote.title")
 	case s.view.Presenting.PresenterIsAbsent:
 		return i18n.T("chair.presenter_absent"), s.view.Presenting.PresenterName
-	case s.view.Presenting.PresenterName != "":
+	case s.view.Presenting.PresenterName != "" && item.HasPresentation():
 		return i18n.T("reader.tab_presented"), s.view.Presenting.PresenterName
 	default:
 		return i18n.T("floor.title"), i18n.T("chair.no_speaker")

@@ -35,6 +35,10 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 		add(true, true, icons.MessageSquareText, i18n.T("question.waiting", w.EarlierQuestions), func() { s.openItem(item.ID) })
 		rows[len(rows)-1].Subtitle = i18n.T("chair.reopen_for_questions", item.Number)
 	}
+	if item, ok := s.findItem(w.CountedItem); ok && !item.IsCurrent {
+		key := map[bool]string{false: "chair.counting_item", true: "chair.counted_item"}[w.IsTallied]
+		add(true, w.IsTallied, icons.Vote, i18n.T(key, item.Number), func() { s.openItem(item.ID) })
+	}
 	add(len(v.PresenterRequests) > 0, true, icons.Presentation, i18n.T("chair.wishes", len(v.PresenterRequests)), s.openPresenterRequests)
 	add(w.Guests > 0, true, icons.LogIn, i18n.T("waiting.guests", w.Guests), s.openGuests)
 	add(len(s.announcements) > 0, true, icons.Bell, i18n.T("waiting.notices", len(s.announcements)), s.openAnnouncement)
@@ -44,6 +48,7 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 		const maxRunes = 200 // about seven lines
 		row := &rows[len(rows)-1]
 		row.Title, row.ShowChevron = display.Truncate(row.Title, maxRunes), false // the chair reads it aloud, so it is not clamped
+		row.Subtitle = vote.Figures
 	}
 	if vote.Text != "" && !vote.IsBlocked && v.NextStep.Kind == chair.StepEnterTally {
 		rows[len(rows)-1].Subtitle = i18n.T("vote.chair.awaits_tally")

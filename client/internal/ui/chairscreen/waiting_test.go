@@ -97,3 +97,30 @@ func TestQuestionStillWaitsWhenNoItemRuns(t *testing.T) {
 		}
 	})
 }
+
+func TestChairIsLedBackToACountedVote(t *testing.T) {
+	v := viewOfMeetingInProgress()
+	v.Items[0].State, v.Waiting = meeting.Suspended, agenda.WaitingForChair{Meeting: "m", CountedItem: v.Items[0].ID, IsTallied: true}
+	runWithConsole(t, v, func(t *testing.T, f *fakeConsoleServices, s *Screen, on fyne.Canvas) {
+		if !showsTextContaining(on, i18n.T("chair.counted_item", v.Items[0].Number)) {
+			t.Error("the chair is not told of the counts")
+		}
+		s.itemAction("", v.Items[0], false, meeting.Running)()
+		if want := withUndo(meeting.SetItemState{Item: v.Items[0].ID, To: meeting.Running, Previous: meeting.Suspended}); !slices.Contains(f.recordedCommands, want) {
+			t.Errorf("calls = %q", f.recordedCommands)
+		}
+	})
+}
+
+func TestEndingTheSittingEndsADecidedItem(t *testing.T) {
+	v := viewOfMeetingInProgress()
+	v.Stage, v.NextStep.Kind, v.Waiting = chair.StageConclusion, chair.StepNextItem, agenda.WaitingForChair{Meeting: "m"}
+	runWithConsole(t, v, func(t *testing.T, f *fakeConsoleServices, s *Screen, on fyne.Canvas) {
+		s.confirmEndSitting()
+		pressButton(t, on, i18n.T("chair.end_sitting"))
+		want := []string{withUndo(meeting.SetItemState{Item: "i2", To: meeting.Done}), forSitting(meeting.EndSitting{})}
+		if !slices.Equal(f.recordedCommands, want) {
+			t.Errorf("calls = %q", f.recordedCommands)
+		}
+	})
+}

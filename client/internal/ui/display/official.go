@@ -19,6 +19,8 @@ func OfficialName(r officialdocs.Row) string {
 		return kind + ": " + r.Subject
 	case r.ItemTitle != "":
 		return i18n.T("reports.apart", kind, r.ItemNumber, r.ItemTitle)
+	case r.Ref.Item != "" && r.ItemNumber != "":
+		return i18n.T("issuing.of_item_number", kind, r.ItemNumber)
 	case r.Ref.Item != "":
 		return i18n.T("issuing.of_restricted_item", kind)
 	}

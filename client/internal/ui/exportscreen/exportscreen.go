@@ -84,6 +84,7 @@ type page struct {
 }
 
 type model struct {
+	SittingCount                                 int
 	Title                                        string
 	IsClosed, WasHeld, HasRestricted, IsCreating bool
 	Export                                       exports.View
@@ -108,7 +109,7 @@ func (v *page) Model() any {
 	if v.request.Meeting != "" {
 		m := v.Agenda.Meeting(v.request.Meeting)
 		v.model.Title, v.model.WasHeld = m.Title, m.Phase != meeting.Draft && m.Phase != meeting.Published && m.CancellationReason == ""
-		v.model.IsClosed = m.Phase == meeting.Closed && m.CancellationReason == ""
+		v.model.IsClosed, v.model.SittingCount = m.Phase == meeting.Closed && m.CancellationReason == "", m.SittingCount
 		v.model.HasRestricted = slices.ContainsFunc(m.Items, func(i agenda.ItemRow) bool { return i.Restricted && i.CanReadDocuments })
 	}
 	return v.model

@@ -5,6 +5,7 @@ package exportscreen
 import (
 	"reflect"
 	"slices"
+	"strconv"
 
 	"fyne.io/fyne/v2"
 
@@ -74,15 +75,27 @@ func (t *tab) NextStep() pane.Step {
 	}}
 }
 
+// attendanceButtons offers the list of each sitting.
+func (t *tab) attendanceButtons() fyne.CanvasObject {
+	column := widget.Column(theme.Gap)
+	for n := 1; n <= max(t.model.SittingCount, 1); n++ {
+		request := protocol.GetAttendanceList.At(t.request.Meeting)
+		if t.model.SittingCount > 1 {
+			request = request.Query("sitting", strconv.Itoa(n))
+			column.Add(widget.NewText(i18n.T("correct.sitting", n), widget.StyleStrong))
+		}
+		get := func(labelKey, format string) fyne.CanvasObject {
+			return widget.NewButton(i18n.T(labelKey), widget.ButtonTinted, func() { t.Shell.Download(request.Query("format", format), "") }).WithIcon(icons.Download)
+		}
+		column.Add(widget.NewWrappingRow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx")))
+	}
+	return column
+}
+
 func (t *tab) build() fyne.CanvasObject {
 	left := []fyne.CanvasObject{t.buildArchive()}
 	if t.model.WasHeld && t.Shell.Options.SaveFile != nil {
-		get := func(labelKey, format string) fyne.CanvasObject {
-			request := protocol.GetAttendanceList.At(t.request.Meeting).Query("format", format)
-			return widget.NewButton(i18n.T(labelKey), widget.ButtonTinted, func() { t.Shell.Download(request, "") }).WithIcon(icons.Download)
-		}
-		left = append(left, titledPanel("reports.kind.attendance", "export.attendance_help",
-			widget.NewWrappingRow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx"))))
+		left = append(left, titledPanel("reports.kind.attendance", "export.attendance_help", t.attendanceButtons()))
 	}
 	left, right := append(left, widget.Column(0)), append(t.meetingSections(!t.model.IsClosed), widget.Column(0))
 	if !t.model.IsClosed {

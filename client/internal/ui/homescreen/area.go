@@ -61,7 +61,6 @@ type Services struct {
 		Inbox() []officialdocs.InboxEntry
 		Issued() []officialdocs.InboxEntry
 		Unread() []officialdocs.InboxEntry
-		MarkRead([]officialdocs.InboxEntry)
 	}
 	Drafts interface {
 		RefusedTexts() []drafts.RefusedText
@@ -80,6 +79,7 @@ type AgendaService interface {
 	Meeting(meetingID string) agenda.MeetingView
 	ClockAlert() (alert agenda.ClockAlert, mayAnswer bool)
 	HeldMail() protocol.HeldMail
+	DismissRestoreReport()
 	Updates() []agenda.ReadingListEntry
 	ReadingList() agenda.ReadingListView
 }

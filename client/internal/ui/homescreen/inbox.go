@@ -7,8 +7,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/inbox"
+	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -16,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -52,6 +55,7 @@ var inboxKinds = [inbox.KindCount]struct {
 	inbox.IssueOfficial:     {icons.FilePenLine, "inbox.issue_official", openOfficial},
 	inbox.ReadOfficial:      {icons.FileText, "inbox.read_official", openUnread},
 	inbox.RecoverText:       {icons.Undo2, "inbox.recover_text", showRefusedText},
+	inbox.ReadRestoreReport: {icons.Undo2, "inbox.read_restore_report", showRestoreReport},
 	inbox.ReadAuditAlert:    {icons.Eye, "inbox.read_audit_alert", openAuditLog},
 	inbox.AcceptUnitDraft:   {icons.Calendar, "inbox.accept_unit_draft", func(a *Area, r inbox.Row) { a.OpenAgenda(r.Meeting) }},
 	inbox.ApproveExport:     {icons.Download, "inbox.approve_export", func(a *Area, _ inbox.Row) { a.OpenExportRequests() }},
@@ -76,8 +80,14 @@ func askToJoinRoom(a *Area, r inbox.Row) {
 
 // showRefusedText shows why a text was not accepted, and lets the user copy it. Closing the dialog keeps the text.
 func showRefusedText(a *Area, r inbox.Row) {
+	help := i18n.T("inbox.recover_help")
+	if code := officialdocs.SpecificCode(r.Refused.Kind, r.Refused.Code, r.Refused.What); code != "" {
+		help = i18n.Refusal(code)
+	} else if r.Refused.Code != string(meeting.BadState) { // whose message suggests another try
+		help = i18n.Refusal(device.TranslatableErrorCode(r.Refused.Code))
+	}
 	dialog := widget.NewDialog(widget.NewScroll(widget.Column(18, widget.NewText(i18n.T("inbox.recover_text"), widget.StyleHeading),
-		widget.NewText(i18n.T("inbox.recover_help", i18n.Refusal(r.Refused.Code)), widget.StyleSecondary),
+		widget.NewText(i18n.Join("\n", r.Source, help), widget.StyleSecondary),
 		pane.Paragraphs(r.Refused.Text, widget.StyleBody))), 600)
 	discard := widget.NewButton(i18n.T("common.delete"), widget.ButtonTinted, func() {
 		dialog.Hide()
@@ -92,7 +102,7 @@ func showRefusedText(a *Area, r inbox.Row) {
 }
 
 func openUnread(a *Area, r inbox.Row) {
-	if a.Official.MarkRead(a.Official.Unread()); r.More == 0 || !a.Shell.OpenPlace(shell.PlaceDocuments) {
+	if r.More == 0 || !a.Shell.OpenPlace(shell.PlaceDocuments) {
 		openOfficial(a, r)
 	}
 }
@@ -141,6 +151,9 @@ func (a *Area) inboxCards(rows []inbox.Row, today time.Time) (out []fyne.CanvasO
 		kind, data := inboxKinds[r.Kind], widget.CardData{ClampsTitle: true, Chips: inboxChips(r, today), ChipsBelow: a.Shell.IsCompact()}
 		if r.Official.Meeting != "" {
 			r.Title, data.Subtitle = display.OfficialName(r.Official.Row), r.Source // only the meeting distinguishes two minutes
+		}
+		if r.Refused.Meeting != "" {
+			r.Source = a.findMeeting(r.Refused.Meeting).Title
 		}
 		if r.More > 0 {
 			r.Title = i18n.N("inbox.documents", r.More+1)

@@ -52,9 +52,8 @@ func officialCase(title string, step official.Step) inboxCase {
 
 func unreadCase(title, opens string, count int) inboxCase {
 	return inboxCase{title, opens, func(f *screentest.Fake, waits bool) {
-		if target := (officialdocs.Target{Meeting: "m", Ref: meeting.OfficialRef{Type: official.Minutes}}); waits { // opening removes them
-			f.Official.UnreadEntries = slices.Repeat([]officialdocs.InboxEntry{{Row: officialdocs.Row{Target: target}}}, count)
-		}
+		target := officialdocs.Target{Meeting: "m", Ref: meeting.OfficialRef{Type: official.Minutes}}
+		f.Official.UnreadEntries = slices.Repeat([]officialdocs.InboxEntry{{Row: officialdocs.Row{Target: target}}}, either(waits, count, 0))
 	}}
 }
 
@@ -106,6 +105,7 @@ var inboxCases = []inboxCase{
 	{"Nội dung không được ghi nhận: Sửa số liệu", "dialog", func(f *screentest.Fake, waits bool) {
 		f.Refused = either(waits, []drafts.RefusedText{{Code: string(meeting.BadState), Text: "Sửa số liệu\nở mục 2"}}, nil)
 	}},
+	{"Máy chủ đã được khôi phục", "dialog", func(f *screentest.Fake, waits bool) { f.MeetingsView.Status.ResentNotes = either(waits, 2, 0) }},
 	unreadCase("Xem văn bản mới ban hành: Biên bản", "*reportscreen.officialPage", 1),
 	unreadCase("Xem văn bản mới ban hành: 3 văn bản", "*reportscreen.registerPage", 3),
 	pollCase("Cho ý kiến: X", meeting.StageOpen, ""),

@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/feature/inbox"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -31,4 +32,24 @@ func (a *Area) AddRestorePrompt() {
 				widget.NewButton(i18n.T("alone.later"), widget.ButtonPlain, postpone)),
 		)).WithColors(theme.NoticeBackground, theme.BorderColor).WithSummary(widget.NewBanner(widget.BannerNotice, title, "", nil))
 	})
+}
+
+// showRestoreReport says what the user must send again after a restore, and what the device has already sent.
+func showRestoreReport(a *Area, _ inbox.Row) {
+	status := a.Agenda.Meetings().Status
+	var text []string
+	if !status.RestoredTo.IsZero() {
+		text = append(text, i18n.T("restored.server_to", datefmt.TimeAndDate(status.RestoredTo.Local())))
+	}
+	if status.ResentNotes > 0 {
+		text = append(text, i18n.N("restored.notes", status.ResentNotes))
+	}
+	if status.LostTitles != "" {
+		text = append(text, i18n.T("restored.lacks", status.LostTitles))
+	}
+	if status.MoreLostCount > 0 {
+		text = append(text, i18n.N("restored.more", status.MoreLostCount))
+	}
+	a.Shell.Confirm(widget.Confirmation{Title: i18n.T("restored.server"), HelpText: i18n.Join("\n", text...),
+		YesLabel: i18n.T("restored.understood"), NoLabel: i18n.T("alone.later")}, a.Agenda.DismissRestoreReport)
 }

@@ -204,7 +204,7 @@ func filterChoices(past []agenda.MeetingRow, filter reader.MeetingFilter, set fu
 		}))
 	}
 	if len(kinds) > 1 {
-		all := slices.SortedFunc(maps.Keys(kinds), func(a, b string) int { return cmp.Or(kinds[b]-kinds[a], cmp.Compare(a, b)) })
+		all := slices.SortedStableFunc(maps.Keys(kinds), func(a, b string) int { return cmp.Or(kinds[b]-kinds[a], cmp.Compare(a, b)) })
 		all = all[:min(len(all), maxFilterChoices)]
 		out = append(out, input.NewChoice(append([]string{i18n.T("search_meetings.any_kind")}, all...), slices.Index(all, filter.Kind)+1, func(i int) {
 			in := filter

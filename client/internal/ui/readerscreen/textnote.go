@@ -95,7 +95,7 @@ func (p *annotator) editNoteOf(highlight ink.Stroke) {
 	const usualHeight = 45 // points
 	paper, strokes := p.view.Paper(), p.inkState.Private.StrokesOnPage(highlight.Page)
 	note, x, y := ink.Stroke{AttachedTo: highlight.ID}, paper.Width+2*marginInset, highlight.Bounds().MinY-ink.NotePadding
-	slices.SortFunc(strokes, func(a, b ink.Stroke) int { return cmp.Compare(a.Bounds().MinY, b.Bounds().MinY) })
+	slices.SortStableFunc(strokes, func(a, b ink.Stroke) int { return cmp.Compare(a.Bounds().MinY, b.Bounds().MinY) })
 	for _, s := range strokes {
 		if b := s.Bounds(); s.AttachedTo == highlight.ID {
 			note = s

@@ -34,6 +34,9 @@ func (v *document) buildSettings() []fyne.CanvasObject {
 	case period.From != "":
 		source = i18n.T("issuing.text_statistics", datefmt.Day(string(period.From)), datefmt.Day(string(period.Until)))
 	}
+	if m.AdoptedVersion > 0 || m.Settings.Source.Hash != "" {
+		source = i18n.Join("\n", source, i18n.T("issuing.recipients_not_printed"))
+	}
 	if len(m.Settings.Fills) > 0 && m.Hash == "" { // the preview of a draft is the file as it was uploaded
 		source = i18n.Join("\n", source, i18n.T("issuing.fills", strings.Join(m.Settings.Fills, "; ")))
 	}

@@ -182,6 +182,8 @@ func (r registerRow) cells() []table.Cell {
 	switch {
 	case r.Meeting == "":
 		subject = table.Cell{Text: i18n.T("register.other_meeting"), Color: theme.SecondaryTextColor}
+	case r.Ref.Item != "" && r.ItemNumber != "":
+		subject.Text = i18n.JoinWithDots(i18n.T("agenda.item", r.ItemNumber), i18n.T("state.restricted"), r.MeetingTitle)
 	case r.Ref.Item != "":
 		subject.Text = i18n.JoinWithDots(i18n.T("state.restricted"), r.MeetingTitle)
 	}

@@ -74,6 +74,9 @@ func (t *tab) NextStep() pane.Step {
 	r := rows[at]
 	kind := i18n.T("reports.kind." + string(r.Ref.Type))
 	if !r.Step.NeedsAction() {
+		if r.Ref.Item != "" {
+			kind = i18n.T("issuing.of_item_number", kind, r.ItemNumber)
+		}
 		return pane.Step{Missing: i18n.Join(": ", kind, officialtext.Step(r))}
 	}
 	return pane.Step{Label: i18n.T(stages[stageOf(r)].verbKey) + " " + strings.ToLower(kind), Run: func() {

@@ -82,8 +82,6 @@ func (f *FakeOfficial) Issued() []officialdocs.InboxEntry {
 
 func (f *FakeOfficial) Unread() []officialdocs.InboxEntry { return f.UnreadEntries }
 
-func (f *FakeOfficial) MarkRead([]officialdocs.InboxEntry) { f.UnreadEntries = nil }
-
 func (f *FakeOfficial) Rows(string) []officialdocs.Row {
 	return officialdocs.BuildRows(f.meetingContext())
 }

@@ -1,17 +1,14 @@
 package shell
 
 import (
-	"net/url"
-	"strings"
-
 	"fyne.io/fyne/v2"
+	"net/url"
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/datefmt"
 )
 
 // withUnencryptedWarning adds a warning above the screens if the connection is not encrypted.
@@ -30,7 +27,7 @@ func (s *Shell) translateUnencryptedWarning() {
 	}
 }
 
-// StatusBanners returns banners for connection problems, a server restore and storage failures. The result is empty if
+// StatusBanners returns banners for connection problems and storage failures. The result is empty if
 // all is well.
 func (s *Shell) StatusBanners(status agenda.Status) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
@@ -44,22 +41,6 @@ func (s *Shell) StatusBanners(status agenda.Status) []fyne.CanvasObject {
 	case session.ConnEnded:
 		out = append(out, s.buildSessionEndedBanner(status.EndErrorCode))
 		out = append(out, UpdateBanners(status.UpdateURL)...)
-	}
-	if status.ResentNotes > 0 || status.LostTitles != "" || !status.RestoredTo.IsZero() {
-		text := []string{i18n.T("restored.server")}
-		if !status.RestoredTo.IsZero() {
-			text[0] = i18n.T("restored.server_to", datefmt.TimeAndDate(status.RestoredTo.Local()))
-		}
-		if status.ResentNotes > 0 {
-			text = append(text, i18n.N("restored.notes", status.ResentNotes))
-		}
-		if status.LostTitles != "" {
-			text = append(text, i18n.T("restored.lacks", status.LostTitles))
-		}
-		if status.MoreLostCount > 0 {
-			text = append(text, i18n.N("restored.more", status.MoreLostCount))
-		}
-		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(text, " "), i18n.T("restored.understood"), s.services.Agenda.DismissRestoreReport))
 	}
 	if status.CacheFailing {
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.T("state.unkept"), "", nil))

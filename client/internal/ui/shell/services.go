@@ -27,7 +27,6 @@ type DeviceService interface {
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
 	CurrentUser() device.PersonRow
-	DismissRestoreReport()
 }
 
 // ChairService is the part of chair.Service that this package uses.

@@ -1,6 +1,7 @@
 package votescreen
 
 import (
+	"strconv"
 	"time"
 
 	"phonghop/client/internal/feature/agenda"
@@ -19,6 +20,8 @@ type Status struct {
 	// HasVacantSeats means that an election can go to a further round.
 	HasVacantSeats bool
 	HasResult      bool // Text is the result
+	// Figures has a line for each option of a result that waits to be announced.
+	Figures string
 	// ClosesAt is zero unless the vote is open and has a time limit. It is on the device's clock.
 	ClosesAt time.Time
 	// Turnout is the share of the voters who have voted. It is 0 unless a vote of the sitting is open.
@@ -65,8 +68,27 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 		s.Text, s.IsBlocked = obstacleText(vote), true
 	case vote.Result != nil:
 		s.Text, s.HasResult = translatePhrase(vote.Result.Sentence), true
+		if vote.State == meeting.Tallied {
+			s.Figures = figuresText(*vote.Result)
+		}
 	}
 	return s
+}
+
+// figuresText is empty for a result that is too long for the console, whose row opens the vote's page.
+func figuresText(r votes.VoteResult) string {
+	const maxOptions = 5
+	if len(r.Grades) > 0 || len(r.OptionResults) > maxOptions {
+		return ""
+	}
+	var lines []string
+	for _, o := range r.OptionResults {
+		lines = append(lines, i18n.Join(": ", translatePhrase(o.Label), strconv.Itoa(o.VoteCount)))
+	}
+	if r.InvalidCount > 0 {
+		lines = append(lines, i18n.Join(": ", i18n.T("vote.paper.invalid"), strconv.Itoa(r.InvalidCount)))
+	}
+	return i18n.Join("\n", lines...)
 }
 
 // VoteCount returns the number of votes in the meeting.

@@ -50,6 +50,7 @@ type itemEvent struct {
 	arrivedLate  bool // see Question.ArrivedLate
 	vote         meeting.VoteID
 	change       *AgendaChange
+	wasCalled    bool // the question stands where it was called for an answer
 }
 
 func (b *meetingRecordBuilder) item(id meeting.ItemID) *itemHistory {
@@ -85,7 +86,7 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 	case meeting.QuestionAsked:
 		b.placeQuestion(e.Item, body.Question, next)
 	case meeting.QuestionStateSet:
-		if body.State == floor.CalledForAnswer || body.State == floor.Answered && !b.item(e.Item).hasQuestion(body.Question, next.sitting) {
+		if body.State == floor.CalledForAnswer || body.State == floor.Answered && !b.isQuestionInPlace(e.Item, body.Question, next.sitting) {
 			b.placeQuestion(e.Item, body.Question, next)
 		}
 	case meeting.ConclusionApproved:
@@ -200,8 +201,16 @@ func (h *itemHistory) ranDuringStayOf(a Attendee, sitting int) bool {
 	return a.Attended && (a.Left.IsZero() || a.Left.After(opened)) && (!hasStopped || !wasAway && (a.ByPhone || !a.Arrived.After(stopped)))
 }
 
-func (h *itemHistory) hasQuestion(id floor.QuestionID, sitting int) bool {
-	return slices.ContainsFunc(h.entries, func(x itemEvent) bool { return x.question == id && x.sitting == sitting })
+// isQuestionInPlace reports whether the sitting's history has a question, and not before one that was asked earlier and
+// called since. A question that was itself called is always in place.
+func (b *meetingRecordBuilder) isQuestionInPlace(item meeting.ItemID, id floor.QuestionID, sitting int) bool {
+	entries := b.item(item).entries
+	at := slices.IndexFunc(entries, func(x itemEvent) bool { return x.question == id && x.sitting == sitting })
+	order := func(id floor.QuestionID) int {
+		return slices.IndexFunc(b.state.Contents[item].Floor.Questions, func(q floor.Question) bool { return q.ID == id })
+	}
+	return at >= 0 && (entries[at].wasCalled ||
+		!slices.ContainsFunc(entries[at:], func(x itemEvent) bool { return x.wasCalled && order(x.question) < order(id) }))
 }
 
 // setState records that an agenda item was postponed or withdrawn, or that a postponed or withdrawn item was put back
@@ -236,7 +245,7 @@ func (b *meetingRecordBuilder) placeQuestion(item meeting.ItemID, id floor.Quest
 	h, f := b.item(item), b.state.Contents[item].Floor
 	q, _ := f.Question(id)
 	question := next
-	question.question, question.arrivedLate = id, q.State == floor.Asked && item != b.state.Current
+	question.question, question.arrivedLate, question.wasCalled = id, q.State == floor.Asked && item != b.state.Current, q.State == floor.CalledForAnswer
 	for _, other := range b.items { // the question may have moved
 		if slices.ContainsFunc(other.entries, func(x itemEvent) bool { return x.question == id && x.sitting != next.sitting }) {
 			question.askedEarlier = true

@@ -113,6 +113,9 @@ func (a Attendance) formatTime(t time.Time) string {
 func (a Attendance) introLines() []string {
 	s := a.sitting
 	when := "Khai mạc lúc " + a.data.formatDateTime(s.Started)
+	if s.Number > 1 {
+		when = "Bắt đầu lúc " + a.data.formatDateTime(s.Started)
+	}
 	if !s.Ended.IsZero() {
 		when += "; kết thúc lúc " + a.data.formatEnd(s.Started, s.Ended)
 	}

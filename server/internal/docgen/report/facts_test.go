@@ -147,6 +147,12 @@ func TestDocumentsReportEverythingThatHappenedToAnItem(t *testing.T) {
 			s.mustExecute("m5", meeting.AskQuestion{Item: "fee", Question: "r", To: "m3", Text: "Ai thu?"})
 			s.note("Từ tháng ba")
 		}, []string{"minutes: “Khi nào thu?”", "minutes: trả lời: Từ tháng ba", "minutes: “Ai thu?”. Câu hỏi chưa được trả lời"}},
+		"a later question is closed without being called": {func(s *meetingScript) {
+			s.open(sevenMembers...).mustExecute(chairman, meeting.EnableQuestions{On: true})
+			s.mustExecute("m4", meeting.AskQuestion{Item: "fee", Question: "q", To: "m3", Text: "Khi nào thu?"}, meeting.AskQuestion{Item: "fee", Question: "r", To: "m5", Text: "Ai thu?"})
+			s.mustExecute(chairman, meeting.CallQuestion{Item: "fee", Question: "q"}, meeting.MarkQuestionAnswered{Item: "fee", Question: "q"},
+				meeting.MarkQuestionAnswered{Item: "fee", Question: "r"})
+		}, []string{"minutes: “Khi nào thu?”", "minutes: “Ai thu?”"}},
 		"a question to the person who is speaking": {func(s *meetingScript) {
 			s.open(sevenMembers...).mustExecute(chairman, meeting.EnableQuestions{On: true}, meeting.GiveFloor{Item: "fee", To: "m3"})
 			s.note("Báo cáo đề án")

@@ -142,7 +142,8 @@ func TestNoticeMarksWhatChangedAfterTheConclusion(t *testing.T) {
 		t.Errorf("as assigned: %q", got)
 	}
 	changed.DueChanged, changed.FormerAssignees = true, []task.PersonID{"an"}
-	if got := taskDetails(changed); strings.Count(got, "đã điều chỉnh") != 2 {
+	got := plainText(decree30.Document{Body: MeetingData{Tasks: []task.Task{changed}}.taskBlocks("", "Lập dự toán.")})
+	if !strings.Contains(got, "“Lập dự toán”, sau khi giao, đã được chuyển cho đồng chí Vũ Hà chủ trì. Thời hạn (đã điều chỉnh") {
 		t.Errorf("extended and reassigned: %q", got)
 	}
 }

@@ -50,8 +50,12 @@ var numberedLine = regexp.MustCompile(`(?m)^\d+\. `)
 func (s MeetingData) noticeBody() []decree30.Block {
 	sittings := s.coveredSittings()
 	out := []decree30.Block{decree30.Paragraph(s.noticeIntroText(sittings[0]))}
-	for _, sitting := range sittings[1:] {
-		out = append(out, paragraphPart(fmt.Sprint("sitting ", sitting.Number), s.noticeIntroText(sitting)))
+	for i, sitting := range sittings[1:] {
+		text := s.noticeIntroText(sitting)
+		if before := sittings[i]; sitting.Place == before.Place && s.joinPeople(chairsOf(sitting), "") == s.joinPeople(chairsOf(before), "") {
+			text = fmt.Sprintf("Buổi %d họp %s%s.", sitting.Number, datefmt.LongDate(sitting.Started.In(s.Zone)), s.noticeAttendanceText(sitting))
+		}
+		out = append(out, paragraphPart(fmt.Sprint("sitting ", sitting.Number), text))
 	}
 	number := strconv.Itoa
 	if slices.ContainsFunc(s.Meeting.Items, func(i record.Item) bool { return !i.Restricted && numberedLine.MatchString(i.Conclusion.Text) }) {
@@ -94,10 +98,15 @@ func (s MeetingData) noticeIntroText(sitting record.Sitting) string {
 	if len(s.Meeting.Sittings) > 1 {
 		text += fmt.Sprintf(" (buổi %d)", sitting.Number)
 	}
-	if sitting.MemberCount > 0 {
-		text += fmt.Sprintf(s.terms(". Dự họp có %d/%d thành viên"), sitting.MembersAttending, sitting.MemberCount)
+	return text + s.noticeAttendanceText(sitting) + "."
+}
+
+// noticeAttendanceText is empty for a restricted item, in which not all who attended took part.
+func (s MeetingData) noticeAttendanceText(sitting record.Sitting) string {
+	if sitting.MemberCount == 0 || s.Item != "" {
+		return ""
 	}
-	return text + "."
+	return fmt.Sprintf(s.terms(". Dự họp có %d/%d thành viên"), sitting.MembersAttending, sitting.MemberCount)
 }
 
 // noticeBlocks returns an item's conclusion, the outcomes of its matters, its tasks, and why it was not finished. It is empty
@@ -151,9 +160,12 @@ func (s MeetingData) taskBlocks(item meeting.ItemID, conclusion string) (out []d
 		work := strings.TrimRight(strings.Join(strings.Fields(t.Description), " "), ".;")
 		details := taskDetails(t)
 		if t.IsStatedIn(conclusion) {
-			if label = "Bổ sung về nhiệm vụ được giao:"; details == "" {
+			if label = "Bổ sung về nhiệm vụ được giao:"; details == "" && !isPassedOn(t) {
 				continue
 			}
+		}
+		if isPassedOn(t) { // quoted, so that it does not read as another order
+			work = "Nhiệm vụ “" + work + "”, sau khi giao, đã được chuyển cho " + s.assigneeName(t.Assignee) + " chủ trì"
 		}
 		out = append(out, paragraphPart("task "+string(t.ID), "- "+work+"."+details))
 	}
@@ -163,12 +175,25 @@ func (s MeetingData) taskBlocks(item meeting.ItemID, conclusion string) (out []d
 	return append([]decree30.Block{paragraphPart("tasks", label)}, out...)
 }
 
+// isPassedOn reports whether a task has another assignee than the one whom the conclusion gave it to.
+func isPassedOn(t task.Task) bool { return len(t.FormerAssignees) > 0 && !t.RewordedSinceReassignment }
+
+// assigneeName names a person as the rest of the document does, whether or not they take part in the meeting.
+func (s MeetingData) assigneeName(p task.Party) string {
+	if p.Unit == p.Name {
+		return p.Name
+	}
+	return s.nameWithHonorific(record.Person{Name: p.Name, Position: p.Position, Unit: p.Unit})
+}
+
 // taskDetails returns the sentences about the task's people and deadline, where its description does not state them. It
 // marks values that changed after the assignment, because readers take the notice as the decision of the meeting.
 func taskDetails(t task.Task) (out string) {
 	adjusted := map[bool]string{true: " (đã điều chỉnh sau khi giao)"}
-	if wasReassigned := len(t.FormerAssignees) > 0; !t.DescriptionNamesParties() || wasReassigned && !t.RewordedSinceReassignment {
-		out = " Chủ trì" + adjusted[wasReassigned] + ": " + partyName(t.Assignee) + "."
+	if !t.DescriptionNamesParties() {
+		if !isPassedOn(t) {
+			out = " Chủ trì" + adjusted[len(t.FormerAssignees) > 0] + ": " + partyName(t.Assignee) + "."
+		}
 		var helpers []string
 		for _, p := range t.Helpers {
 			helpers = append(helpers, partyName(p))

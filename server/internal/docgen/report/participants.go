@@ -162,7 +162,11 @@ func (s MeetingData) attendanceAtOpeningText(sitting record.Sitting) string {
 	if sitting.OpeningIsLowerBound {
 		verb = "đã ghi nhận"
 	}
-	text := fmt.Sprintf(s.terms("Khi khai mạc %s %d/%d thành viên có mặt"), verb, q.Present, q.Members)
+	when := "khai mạc"
+	if sitting.Number > 1 { // a session is opened only once
+		when = "bắt đầu buổi họp"
+	}
+	text := fmt.Sprintf(s.terms("Khi %s %s %d/%d thành viên có mặt"), when, verb, q.Present, q.Members)
 	if sitting.OpeningStandIns > 0 {
 		text += fmt.Sprintf(" (kể cả %d người dự thay)", sitting.OpeningStandIns)
 	}

@@ -5,6 +5,8 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
+	"time"
 
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/faircopy"
@@ -14,6 +16,8 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
 
@@ -141,7 +145,9 @@ func (h *ReportHandler) storeWithOverlays(ctx context.Context, hash string, over
 // addDraftFacts adds the data that is needed to finish a text. An unreadable file has no blanks; submitting it reports the error.
 func (h *ReportHandler) addDraftFacts(r httpx.Request, o officialRequest, status *protocol.OfficialStatus) error {
 	templates, err := h.KV.List(r.Context(), templateKeyPrefix+string(o.ref.Type))
-	status.HasTemplate = len(templates) > 0
+	if status.HasTemplate = len(templates) > 0; err == nil && o.ref == (meeting.OfficialRef{Type: official.Notice}) {
+		status.OmittedAssignees, err = h.omittedAssignees(r.Context(), o)
+	}
 	if _, _, isAdopted := o.state.AdoptedText(o.ref); err != nil || !isAdopted && o.document.Settings.Source.Hash == "" {
 		return err
 	}
@@ -153,4 +159,20 @@ func (h *ReportHandler) addDraftFacts(r httpx.Request, o officialRequest, status
 		}
 	}
 	return nil
+}
+
+// omittedAssignees returns the value of protocol.OfficialStatus.OmittedAssignees for a meeting's main notice.
+func (h *ReportHandler) omittedAssignees(ctx context.Context, o officialRequest) (names []string, err error) {
+	tasks, err := h.Registry.Tasks().AssignedAtMeeting(ctx, o.meetingID, time.Time{})
+	draft := meeting.OfficialVersion{Ref: o.ref, Version: official.Version{Issuing: *h.issuingOf(o.state, o.ref)}}
+	addressees := o.state.OfficialAddressees(draft, h.Registry.Roster().State(), h.Now())
+	for _, t := range tasks {
+		for _, p := range append([]task.Party{t.Assignee}, t.Helpers...) {
+			receives := p.Person == draft.Issuing.Signer || slices.ContainsFunc(addressees, func(a roster.Person) bool { return a.ID == p.Person })
+			if !receives && !o.state.Items[t.Source.Item].Restricted && !slices.Contains(names, p.Name) {
+				names = append(names, p.Name)
+			}
+		}
+	}
+	return names, err
 }

@@ -94,8 +94,8 @@ func (x *fileAssignmentPage) matchFiles(files []admin.File, fallbackItem meeting
 				p.item = other
 			}
 		}
-		if chosen, _ := x.section.meeting.FindItem(fallbackItem); chosen.Restricted { // their numbers may only order them within it
-			p.item, p.contradictsNumber = fallbackItem, false
+		if chosen, _ := x.section.meeting.FindItem(fallbackItem); chosen.Restricted && !isRestricted {
+			p.item, p.contradictsNumber = fallbackItem, p.item != "" // the numbers may only order the files within it
 		}
 		if p.item == "" {
 			p.item, p.hasNoMatchingItem = fallbackItem, true

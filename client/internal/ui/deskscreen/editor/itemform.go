@@ -251,10 +251,6 @@ func (ed *Editor) setItem(id meeting.ItemID, current, want admin.ItemForm) error
 	brief.Title, brief.Unit, brief.Reporter, brief.Kind, brief.PlannedMinutes = want.Title, want.Unit, want.Reporter, want.Kind, want.PlannedMinutes
 	audience.Restricted, audience.Audience, audience.AudienceWiderThanParent = want.Restricted, want.Audience, want.AudienceWiderThanParent
 	same := sameItem(current, audience)
-	if former, ok := ed.Meeting.Participant(current.Reporter); ok && want.Restricted && want.Reporter != current.Reporter &&
-		slices.Contains(want.Audience, current.Reporter) {
-		defer ed.Meeting.SetNotice(i18n.T("desk.former_presenter", former.Name))
-	}
 	return runUntilFirstError(func() error {
 		if sameItem(current, brief) {
 			return nil
@@ -265,5 +261,11 @@ func (ed *Editor) setItem(id meeting.ItemID, current, want admin.ItemForm) error
 			return nil
 		}
 		return ed.Meeting.Submit(meeting.SetAudience{ID: id, Restricted: want.Restricted, Audience: want.Audience, Wider: want.AudienceWiderThanParent})
+	}, func() error {
+		former, ok := ed.Meeting.Participant(current.Reporter)
+		if ok && want.Restricted && want.Reporter != current.Reporter && slices.Contains(want.Audience, current.Reporter) {
+			ed.Meeting.SetNotice(i18n.T("desk.former_presenter", former.Name))
+		}
+		return nil
 	})
 }

@@ -56,9 +56,9 @@ func parseTable(pasted string, room admin.PeopleView, choices map[string]roster.
 		if unit, isHeading := sheet.unitOfGroup(row); isHeading {
 			group, _ = text.CleanLine(unit, 0, roster.MaxUnit)
 			x.isDoubtful, x.unitOfGroup, above = true, group, ""
-		} else if first := cellAt(row, 0); x.isDoubtful || x.person.Name == "" && hasLetter(first) && first == strings.ToUpper(first) {
+		} else if line := strings.Join(row, ""); (x.isDoubtful || x.person.Name == "") && hasLetter(line) && line == strings.ToUpper(line) {
 			group, above = "", "" // a heading that names no known kind of unit
-		} else {
+		} else if !x.isDoubtful {
 			if isMerged {
 				x.hasUnitFromAbove, above = x.person.Unit == "" && above != "", cmp.Or(x.person.Unit, above)
 			}

@@ -195,16 +195,23 @@ func (p *page) editPosition(v admin.OrgView, stored, shown org.Position) {
 }
 
 func (up *Pages) accountButtons(f *form.Form, v admin.OrgView, id meeting.PersonID) fyne.CanvasObject {
-	name, locked := v.Room.People[id].Name, v.Room.Locked[id]
-	return widget.NewWrappingRow(theme.Gap,
-		deskui.LockButton(up.host, name, locked, func() {
-			up.host.Send(protocol.LockAccount.With(protocol.AccountLock{On: !locked}, string(id)).Call, f.BeginSideRequest(nil))
-		}),
-		section.Button("desk.new_pin", icons.KeyRound, func() {
-			deskui.ConfirmNewPIN(up.host, func(pin string) {
-				up.service.SetPIN(id, "", pin, f.BeginSideRequest(func() { deskui.ShowPIN(up.host, name, pin) }))
-			})
-		}))
+	name := v.Room.People[id].Name
+	row := widget.NewWrappingRow(theme.Gap, widget.Column(0), section.Button("desk.new_pin", icons.KeyRound, func() {
+		deskui.ConfirmNewPIN(up.host, func(pin string) {
+			up.service.SetPIN(id, "", pin, f.BeginSideRequest(func() { deskui.ShowPIN(up.host, name, pin) }))
+		})
+	}))
+	var showLock func(locked bool)
+	showLock = func(locked bool) {
+		row.Objects[0] = deskui.LockButton(up.host, name, locked, func() {
+			up.host.Send(protocol.LockAccount.With(protocol.AccountLock{On: !locked}, string(id)).Call, f.BeginSideRequest(func() {
+				showLock(!locked)
+				row.Refresh()
+			}))
+		})
+	}
+	showLock(v.Room.Locked[id])
+	return row
 }
 
 // addPerson opens the form that adds a person to the roster, last in the order of precedence, and to a unit.

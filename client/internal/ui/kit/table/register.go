@@ -169,7 +169,7 @@ func (r *Register) filterOptions() [][]string {
 			}
 		}
 		if delete(keys, ""); len(keys) > 1 || r.filters[i] != "" {
-			options[i] = slices.SortedFunc(maps.Keys(keys), func(a, b string) int { return cmp.Or(cmp.Compare(keys[a], keys[b]), cmp.Compare(a, b)) })
+			options[i] = slices.SortedStableFunc(maps.Keys(keys), func(a, b string) int { return cmp.Or(cmp.Compare(keys[a], keys[b]), cmp.Compare(a, b)) })
 		}
 	}
 	return options

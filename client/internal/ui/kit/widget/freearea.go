@@ -152,7 +152,7 @@ func (f *obstacles) bestArea(heightFor func(width float32) float32) (best Bounds
 // given width as possible, and then covers the least content. Its width is 0 if there is none.
 func (f *obstacles) bestGap(width float32) (best Bounds) {
 	margin, height, lowestCost := theme.Scaled(2), theme.ControlSize(), float32(math.MaxFloat32)
-	slices.SortFunc(f.controls, func(a, b Bounds) int { return cmp.Compare(a.X, b.X) })
+	slices.SortStableFunc(f.controls, func(a, b Bounds) int { return cmp.Compare(a.X, b.X) })
 	for _, y := range f.tops(height, margin) {
 		x, row := margin, Bounds{0, y, f.size.Width + 1, height}
 		for _, c := range append(f.controls, Bounds{f.size.Width, y, 1, height}) {

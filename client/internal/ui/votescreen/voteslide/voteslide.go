@@ -141,7 +141,11 @@ func projectorTurnout(v votes.VoteOnProjector, timeLeft *widget.Text) []fyne.Can
 		figures = append(figures, buildLabeledNumberPanel(timeLeft, i18n.T("vote.time_left"), theme.Foreground, icons.Clock))
 	}
 	voted := widget.NewText(strconv.Itoa(v.VotedCount)+" / "+strconv.Itoa(v.VoterCount), widget.StyleLargeNumber.Colored(theme.AccentColor))
-	figures = append(figures, buildLabeledNumberPanel(voted, i18n.T("vote.have_voted"), theme.AccentColor, icons.Vote))
+	label := i18n.T("vote.have_voted")
+	if v.AbsentCount > 0 {
+		label = i18n.JoinWithDots(label, i18n.T("vote.chair.rest_absent", v.AbsentCount))
+	}
+	figures = append(figures, buildLabeledNumberPanel(voted, label, theme.AccentColor, icons.Vote))
 	bar := chart.NewResultBar(40, chart.ResultBarSegment{Count: v.VotedCount, Appearance: ballotbutton.AppearancePlain}, chart.ResultBarSegment{Count: max(v.VoterCount-v.VotedCount, 0), IsNonVoters: true})
 	return []fyne.CanvasObject{pane.EqualColumnsOrStack(24, 300, figures...), bar, widget.NewText(v.Threshold.Render(i18n.T), widget.StyleHeading.Colored(theme.SecondaryTextColor))}
 }
