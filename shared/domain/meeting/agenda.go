@@ -209,7 +209,8 @@ func (d *decision) addItem(c AddItem) error {
 	if e.Restricted, e.Audience, err = d.limitAudienceToParent(c.Parent, c.Wider, c.Restricted, audience); err != nil {
 		return err
 	}
-	if e.Inherited = e.Restricted && !c.Restricted; !e.Restricted {
+	parent := d.state.Items[c.Parent]
+	if e.Inherited = parent.Restricted && !e.Wider && slices.Equal(e.Audience, parent.Audience); !e.Restricted {
 		e.Details = details
 	}
 	if d.state.Phase != Draft {

@@ -338,7 +338,9 @@ func (s State) applyItemMoved(b ItemMoved) State {
 	if !ok || b.Parent != "" && !s.canBeParent(b.Parent, b.ID) {
 		return s
 	}
-	item.Parent, item.Inherited = b.Parent, item.Inherited && b.Parent == item.Parent
+	if parent := s.Items[b.Parent]; b.Parent != item.Parent {
+		item.Parent, item.Inherited = b.Parent, parent.Restricted && !item.Wider && slices.Equal(item.Audience, parent.Audience)
+	}
 	if b.Parent == "" {
 		item.Wider = false
 	}

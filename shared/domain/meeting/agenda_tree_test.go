@@ -148,9 +148,14 @@ func TestSubItemFollowsItsParentUnlessItIsNarrower(t *testing.T) {
 	if restrict("alpha", chair); !slices.Contains(w.state.Items["delta"].Audience, chair) {
 		t.Error("the chair was added to the parent only")
 	}
-	w.mustDo(t, secretary, meeting.AddItem{ID: "later", Parent: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Phụ lục"}})
-	if restrict("alpha", chair, member); !slices.Contains(w.state.Items["later"].Audience, member) {
-		t.Error("a sub-item that was added later does not follow")
+	w.mustDo(t, secretary, meeting.AddItem{ID: "later", Parent: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Phụ lục"},
+		Restricted: true, Audience: w.state.Items["alpha"].Audience}) // as the editor proposes it
+	w.mustDo(t, secretary, meeting.MoveItem{ID: "gamma", Parent: "alpha"})
+	restrict("alpha", chair, member)
+	for _, id := range []meeting.ItemID{"later", "gamma"} {
+		if !slices.Contains(w.state.Items[id].Audience, member) {
+			t.Errorf("%s does not follow", id)
+		}
 	}
 	restrict("delta")
 	restrict("alpha") // by mistake; now both lists are equal

@@ -190,7 +190,7 @@ func (d *decision) reassignItems(secretary PersonID, removed []PersonID) {
 			}
 		}
 		given[id] = sortedPeople(append(slices.Clone(item.Audience), to))
-		d.emit("", AudienceSet{ID: id, Restricted: true, Audience: given[id], Wider: item.Wider})
+		d.emit("", AudienceSet{ID: id, Restricted: true, Audience: given[id], Wider: item.Wider, Inherited: item.Inherited})
 	}
 }
 

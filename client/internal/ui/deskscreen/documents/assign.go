@@ -33,6 +33,8 @@ type fileAssignment struct {
 	hasNoMatchingItem bool
 	// contradictsNumber is true if the file seems to be numbered without the opening words of the agenda.
 	contradictsNumber bool
+	// isKeptInRestrictedItem is true if the name points to another item than the restricted one that the user chose.
+	isKeptInRestrictedItem bool
 	// isDuplicate is true if a file earlier in the list has the same name as this file.
 	isDuplicate bool
 	// isItemChosenByUser is set once the user has chosen the item.
@@ -44,7 +46,7 @@ const maxFilesWithoutReviewFilter = 5
 
 // needsReview reports whether the user should check the assignment before uploading.
 func (p fileAssignment) needsReview() bool {
-	return !p.isItemChosenByUser && (p.hasNoMatchingItem || p.contradictsNumber || p.isDuplicate)
+	return !p.isItemChosenByUser && (p.hasNoMatchingItem || p.contradictsNumber || p.isKeptInRestrictedItem || p.isDuplicate)
 }
 
 // fileAssignmentPage lists files before upload, each with its item, which the user can change. Only visible rows are
@@ -94,8 +96,8 @@ func (x *fileAssignmentPage) matchFiles(files []admin.File, fallbackItem meeting
 				p.item = other
 			}
 		}
-		if chosen, _ := x.section.meeting.FindItem(fallbackItem); chosen.Restricted && !isRestricted {
-			p.item, p.contradictsNumber = fallbackItem, p.item != "" // the numbers may only order the files within it
+		if chosen, _ := x.section.meeting.FindItem(fallbackItem); chosen.Restricted { // the numbers may only order the files within it
+			p.item, p.contradictsNumber, p.isKeptInRestrictedItem = fallbackItem, false, p.item != "" && p.item != fallbackItem
 		}
 		if p.item == "" {
 			p.item, p.hasNoMatchingItem = fallbackItem, true
@@ -211,6 +213,9 @@ func (x *fileAssignmentPage) notesCell(f fileAssignment) table.Cell {
 	}
 	if f.contradictsNumber && !f.isItemChosenByUser {
 		notes = append(notes, i18n.T("desk.file_other_number"))
+	}
+	if f.isKeptInRestrictedItem && !f.isItemChosenByUser {
+		notes = append(notes, i18n.T("desk.file_kept_restricted"))
 	}
 	if f.isDuplicate {
 		notes = append(notes, i18n.T("desk.file_twice"))

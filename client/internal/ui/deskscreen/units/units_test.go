@@ -95,6 +95,7 @@ func TestUnitAdministratorSeesOnlyOwnUnits(t *testing.T) {
 		b.TextFieldAt(0).SetText("Phó phòng")
 		b.PressButton(i18n.T("accounts.unlock"))
 		b.AssertCalls("PUT /v1/people/em/lock {}")
+		b.Fake.PendingCallbacks[0](nil)
 		if synctest.Wait(); !b.ShowsText(i18n.T("accounts.title")) || b.ShowsText(i18n.T("accounts.unlock")) {
 			t.Error("the form closed without saving its input")
 		}
