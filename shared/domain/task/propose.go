@@ -30,7 +30,7 @@ func ProposeFromConclusion(conclusion string, people []roster.Person, today stri
 	sentences := splitSentences(conclusion)
 	for i, s := range sentences {
 		words := tokenize(withFullOfficeName(withFullNames(s, people), people))
-		lead, after := names.findAssignee(words, parseDueDate(s, today) != "")
+		lead, after := names.findAssignee(words, parseDueDate(s, today) != "" && !decides.MatchString(s))
 		if lead == "" && !assignmentToAName.MatchString(s) {
 			continue
 		}
@@ -188,12 +188,15 @@ var (
 var agreements = [][]string{tokenize("thống nhất"), tokenize("cơ bản"), tokenize("nhất trí"), tokenize("đồng ý"), tokenize("ghi nhận"),
 	tokenize("đánh giá cao"), tokenize("thông qua")}
 
+// decides matches the verbs of a sentence whose deadline is not its subject's own.
+var decides = regexp.MustCompile(` (giao|thông qua|phân công|yêu cầu|đề nghị) `)
+
 func startsWithAgreement(words []string) bool {
 	return slices.ContainsFunc(agreements, func(a []string) bool { return slices.Equal(a, words[:min(len(a), len(words))]) })
 }
 
 // findAssignee returns the person whose name starts the sentence or follows a verb such as "giao" (assign). It skips
-// job titles before the name. nextIndex is the index of the word after the name. Without a deadline, somebody who only agrees
+// job titles before the name. nextIndex is the index of the word after the name. Without a deadline of their own, somebody who only agrees
 // is no assignee.
 func (index namesByFirstWord) findAssignee(words []string, hasDue bool) (who PersonID, nextIndex int) {
 	for start := range words {

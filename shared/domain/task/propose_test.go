@@ -27,10 +27,12 @@ func formatProposals(conclusion string) string {
 // The test sentences are typical of official notices of a meeting's conclusions.
 func TestPropose(t *testing.T) {
 	for conclusion, want := range map[string]string{
-		"UBND phường Tân Mai thống nhất thông qua dự thảo kế hoạch.": "",
-		"UBND phường Tân Mai nhất trí giao Sở Xây dựng rà soát.":     "xd []",
-		"Sở Tài chính thống nhất số liệu trước ngày 15/12/2026.":     "tc [] 2026-12-15",
-		"Giao Sở Tài chính thống nhất số liệu.":                      "tc []",
+		"UBND phường Tân Mai thống nhất thông qua dự thảo kế hoạch.":                   "",
+		"UBND phường Tân Mai nhất trí giao Sở Xây dựng rà soát.":                       "xd []",
+		"Sở Tài chính thống nhất số liệu trước ngày 15/12/2026.":                       "tc [] 2026-12-15",
+		"UBND phường Tân Mai nhất trí giao Sở Xây dựng rà soát trước ngày 15/12/2026.": "xd [] 2026-12-15",
+		"UBND phường Tân Mai thống nhất thông qua kế hoạch lễ hội trong tháng 3/2027.": "",
+		"Giao Sở Tài chính thống nhất số liệu.":                                        "tc []",
 		"Giao Sở Tài chính chủ trì, phối hợp với Sở Xây dựng, Sở Nội vụ và các đơn vị liên quan hoàn thiện phương án, trình Ủy ban trước ngày 15/12/2026.": "tc [xd nv] 2026-12-15",
 		"2. Sở Xây dựng khẩn trương rà soát, báo cáo chậm nhất ngày 5 tháng 12 năm 2026":                                                                   "xd [] 2026-12-05",
 		"- Yêu cầu Giám đốc Sở Tài chính báo cáo trước 14 giờ 00, thứ Sáu, ngày 04/12":                                                                     "tc [] 2026-12-04",
