@@ -168,17 +168,21 @@ func (s State) leftDuringPaperVote(v Voting) (out []PersonID) {
 	return out
 }
 
-// ItemBeingCounted returns the first item with a show of hands or a paper vote that was put and is not announced yet, and whether
-// its counts have been entered. The item is "" if there is none.
+// ItemBeingCounted returns an item with a show of hands or a paper vote that was put and is not announced yet, and whether
+// its counts have been entered. It prefers an item whose counts are in. The item is "" if there is none.
 func (s State) ItemBeingCounted() (item ItemID, isTallied bool) {
 	for _, id := range s.Agenda {
 		for _, v := range s.Contents[id].Votes {
-			if v.IsManual() && !v.Plan.InAdvance && (v.State == QuestionDisplayed || v.State == Tallied) {
-				return id, v.State == Tallied
+			switch {
+			case !v.IsManual() || v.Plan.InAdvance:
+			case v.State == Tallied:
+				return id, true
+			case v.State == QuestionDisplayed && item == "":
+				item = id
 			}
 		}
 	}
-	return "", false
+	return item, false
 }
 
 // IsManual reports whether the vote is planned as a show of hands or with paper ballots, or was counted as one.

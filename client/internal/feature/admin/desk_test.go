@@ -95,3 +95,17 @@ func TestCheckWarnsOfFailedUploads(t *testing.T) {
 		t.Errorf("a failed file: %+v, can be sent: %t", v.PublishProblems, v.CanPublish)
 	}
 }
+
+func TestSecretaryIsToldThatARestrictedItemLeavesTheChairOut(t *testing.T) {
+	m := agendatest.New(t)
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Roles: []meeting.Role{meeting.Chair}}})
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "mai", Name: "Mai", Member: true}})
+	m.AddItem("1", 0)
+	for who, want := range map[meeting.PersonID]bool{"mai": true, "tuong": false} {
+		m.MustExecute("van", meeting.SetAudience{ID: "1", Restricted: true, Audience: []meeting.PersonID{"van", who}})
+		problems := buildEditorView(m.View("van"), "m", nil, agendatest.CommandTime).PublishProblems
+		if slices.ContainsFunc(problems, func(p PublishProblem) bool { return p.MessageKey == "desk.lacking_item_chair" }) != want {
+			t.Errorf("with %s: %+v", who, problems)
+		}
+	}
+}

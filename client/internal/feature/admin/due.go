@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"slices"
 	"time"
 
 	"phonghop/shared/domain/meeting"
@@ -72,6 +73,20 @@ func checkMissingReporters(v MeetingEditorView) PublishProblem {
 	out := PublishProblem{MessageKey: "desk.lacking_reporter"}
 	for _, i := range v.Items {
 		if i.CanReadDocuments && i.ReporterID == "" && i.Kind != meeting.ItemOther && i.State == meeting.Waiting {
+			out.Count++
+			out.Items = append(out.Items, i.ID)
+		}
+	}
+	return out
+}
+
+// checkItemsWithoutChair counts the restricted items that no chair of the meeting sees. An item that has no audience
+// yet is reported as such.
+func (c meetingContext) checkItemsWithoutChair(v MeetingEditorView) PublishProblem {
+	out := PublishProblem{MessageKey: "desk.lacking_item_chair"}
+	isChair := func(who meeting.PersonID) bool { return c.State.People[who].HasRole(meeting.Chair) }
+	for _, i := range v.Items {
+		if i.Restricted && i.CanReadDocuments && len(i.Audience) > 1 && !slices.ContainsFunc(i.Audience, isChair) {
 			out.Count++
 			out.Items = append(out.Items, i.ID)
 		}

@@ -118,8 +118,8 @@ func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProble
 	}
 	busy, failed, doubtful := checkUploads(v.Uploads)
 	noDocuments, tinyAudience := checkItemDocumentsAndAudiences(v.Items)
-	for _, k := range []PublishProblem{busy, failed, doubtful, noDocuments, tinyAudience, c.checkGuestsWithoutItems(v), checkMissingReporters(v), c.checkLateDocuments(v),
-		checkInvitedUnits(v.UnitRows), c.checkGuestHonorifics(), {MessageKey: "desk.lacking_members", Count: len(v.MemberUpdates)}} {
+	for _, k := range []PublishProblem{busy, failed, doubtful, noDocuments, tinyAudience, c.checkItemsWithoutChair(v), c.checkGuestsWithoutItems(v), checkMissingReporters(v),
+		c.checkLateDocuments(v), checkInvitedUnits(v.UnitRows), c.checkGuestHonorifics(), {MessageKey: "desk.lacking_members", Count: len(v.MemberUpdates)}} {
 		if k.Count > 0 {
 			out = append(out, k)
 		}

@@ -23,6 +23,7 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	s := c.State
 	c.fillActingSecretary(&out)
 	out.NextStep, out.Alternative, out.Stage = c.nextSteps()
+	out.IsItemSettled = (out.NextStep.Kind == StepNextItem || out.NextStep.Kind == StepEndLastItem) && isSettled(s.Contents[s.Current])
 	out.Quorum, out.Guests = rollcall.QuorumForAttendanceList(c.MeetingContext), rollcall.BuildGuestsView(c.MeetingContext)
 	if out.NextStep.Kind == StepOpenSitting || out.Alternative.Kind == StepOpenSitting {
 		out.OpeningQuorum = rollcall.QuorumAfter(c.MeetingContext, meeting.OpenSitting{}) // which checks the chair in

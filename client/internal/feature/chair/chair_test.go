@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/feature/agenda/agendatest"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -239,4 +240,41 @@ func TestProjectorAndNextStepFollowTheLatestOfTwoQuestions(t *testing.T) {
 	}
 	do(meeting.EnterManualTally{Item: item, Vote: "a", Tally: poll.ManualTally{Counts: []int{1, 0, 0}, Cast: 1, Chairman: -1}}, "b")
 	do(meeting.AnnounceVote{Item: item, Vote: "a"}, "a")
+}
+
+func TestOnlyAPassedMatterSettlesAnItem(t *testing.T) {
+	for _, c := range []struct {
+		kind   meeting.VoteKind
+		counts []int
+		want   bool
+	}{{meeting.Approval, []int{6, 0, 0}, true}, {meeting.Approval, []int{0, 6, 0}, false}, {meeting.Procedural, []int{6, 0, 0}, false}} {
+		m, item := agendatest.NewSitting(t, agendatest.Size{People: 8, Items: 1}), agendatest.Item(0)
+		plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+		plan.Question, plan.Kind = "Thông qua?", c.kind
+		m.MustExecute("tuong", meeting.PrepareVote{Item: item, Vote: "v", Plan: plan})
+		m.MustExecute("tuong", meeting.EnterManualTally{Item: item, Vote: "v", Tally: poll.ManualTally{Counts: c.counts, Cast: 6, Chairman: -1}})
+		m.MustExecute("tuong", meeting.AnnounceVote{Item: item, Vote: "v"})
+		if got := isSettled(m.State.Contents[item]); got != c.want {
+			t.Errorf("%+v: matters %+v", c, m.State.Contents[item].Matters())
+		}
+	}
+}
+
+func TestItemThatTookAQuestionTakesTheOthers(t *testing.T) {
+	m := agendatest.NewSitting(t, agendatest.Size{People: 4, Items: 2})
+	first, second := agendatest.Item(0), agendatest.Item(1)
+	m.MustExecute("tuong", meeting.EnableQuestions{On: true})
+	for _, id := range []floor.QuestionID{"a", "b"} {
+		m.MustExecute(agendatest.Member(1), meeting.AskQuestion{Item: first, Question: id, To: agendatest.Member(2), Text: "Khi nào thu?"})
+	}
+	m.MustExecute("tuong", meeting.SetItemState{Item: second, To: meeting.Running})
+	hasQuestions := func() bool { return newMeetingContext(m.View("tuong"), "m", m.Now).itemProgress().hasQuestions }
+	if hasQuestions() {
+		t.Error("the questions hold up an item on another subject")
+	}
+	m.MustExecute("tuong", meeting.CallQuestion{Item: second, Question: "a"})
+	m.MustExecute("tuong", meeting.MarkQuestionAnswered{Item: second, Question: "a"})
+	if !hasQuestions() {
+		t.Error("the second question is passed over")
+	}
 }

@@ -82,8 +82,10 @@ type ConsoleView struct {
 	SecretaryActingWithoutConsent  device.PersonRow
 	NextStep                       Step
 	// Alternative is the step that the chair may take to skip NextStep. Its Kind is "" if there is none.
-	Alternative           Step
-	Stage                 Stage
+	Alternative Step
+	Stage       Stage
+	// IsItemSettled is true if the running item has an approved conclusion or a settled matter, and only leaving it remains.
+	IsItemSettled         bool
 	CanUndoSittingOpening bool
 	// ItemToReturnTo is the agenda item that the user has just moved on from and can still return to with
 	// ReturnToItem.

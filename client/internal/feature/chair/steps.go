@@ -96,7 +96,8 @@ func (c meetingContext) itemProgress() itemProgress {
 	if queue := content.Floor.Requests; len(queue) > 0 {
 		p.nextSpeaker = queue[0].Person
 	}
-	p.hasQuestions = content.Floor.CountOpenQuestions() > 0
+	// An item that has taken a question also takes those that wait in other items.
+	p.hasQuestions = len(content.Floor.Questions) > 0 && len(c.State.OpenQuestions(c.Me)) > 0
 	p.isAnswering = slices.ContainsFunc(content.Floor.Questions, content.Floor.IsBeingAnswered)
 	_, revision := content.Conclusion()
 	p.isConcluded = revision > 0 && !p.hasDraft
@@ -130,3 +131,10 @@ func (c meetingContext) canPerform(step Step) bool {
 
 // FollowsVoteQuestion reports whether the step is the one after a vote's question was displayed.
 func (s Step) FollowsVoteQuestion() bool { return s.Kind == StepOpenVote || s.Kind == StepEnterTally }
+
+// isSettled reports whether an item has an approved conclusion, or has settled all its matters that are not procedural.
+func isSettled(c meeting.Content) bool {
+	conclusion, _ := c.Conclusion()
+	matters := slices.DeleteFunc(c.Matters(), func(m meeting.Matter) bool { return m.Kind == meeting.Procedural })
+	return !conclusion.ApprovedAt.IsZero() || len(matters) > 0 && !slices.ContainsFunc(matters, func(m meeting.Matter) bool { return !m.IsSettled() })
+}

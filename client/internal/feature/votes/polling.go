@@ -394,7 +394,7 @@ func (c meetingContext) buildVoteOnProjector(item meeting.ItemID, v meeting.Voti
 	v = v.WithCurrentRule(c.View.Roster, c.State.Body)
 	roll := c.voterRollOf(item, v)
 	out := &VoteOnProjector{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question, Mode: v.Plan.Poll.Mode, State: v.State, Choices: c.buildChoices(v.Plan.Poll.Options),
-		Threshold: c.InTerms(v.Plan.DescribeRequiredVotes(roll)), VotedCount: c.Voted(item, v).Len(), VoterCount: len(roll.Voters), AbsentCount: len(roll.Absent),
+		Threshold: c.InTerms(v.Plan.DescribeRequiredVotes(roll)), VotedCount: c.Voted(item, v).Len(), VoterCount: len(roll.Voters), AbsentCount: len(roll.Voters) - roll.CountVotersPresent(),
 		EarlierRounds: v.EarlierRounds, IsManual: v.IsManual()}
 	out.HasDeadline, out.ClosesAt = c.closingTime(v)
 	if v.State == meeting.Announced {

@@ -29,7 +29,7 @@ func closeMeetingConfirmation(items []agenda.ItemRow, earlierQuestions int) widg
 		case i.State == meeting.Suspended:
 			suspended = append(suspended, i)
 		}
-		if (i.IsCurrent || i.State == meeting.Done) && slices.ContainsFunc(i.Votes, func(v agenda.ItemVote) bool { return v.IsUndecided }) {
+		if (i.IsCurrent || i.State == meeting.Done || i.State == meeting.Suspended) && slices.ContainsFunc(i.Votes, func(v agenda.ItemVote) bool { return v.IsUndecided }) {
 			undecided = append(undecided, i)
 		}
 		if i.Conclusion.Text != "" && i.Conclusion.ApprovedAt.IsZero() {

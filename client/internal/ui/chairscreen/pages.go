@@ -127,7 +127,7 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 func (s *Screen) itemAction(label string, i agenda.ItemRow, leavesRunningItem bool, to meeting.ItemState) func() {
 	do := func() {
 		cmd := meeting.SetItemState{Item: i.ID, To: to}
-		if current, _ := s.currentItem(); to == meeting.Running && i.State == meeting.Suspended && current.Conclusion.ApprovedAt.IsZero() {
+		if to == meeting.Running && i.State == meeting.Suspended && !s.view.IsItemSettled {
 			cmd.Previous = meeting.Suspended // going back interrupts the running item
 		}
 		s.closePagesAndShowResult(s.services.Chair.SubmitWithUndo(s.meetingID, cmd))
@@ -198,14 +198,13 @@ func (s *Screen) confirmEndSitting() {
 	ask := widget.Confirmation{Title: i18n.T("chair.end_sitting_ask"), HelpText: i18n.T("chair.end_sitting_help"),
 		YesLabel: i18n.T("chair.end_sitting"), NoLabel: i18n.T("common.cancel")}
 	item, _ := s.currentItem()
-	next := s.view.NextStep.Kind
-	isDecided := s.view.Stage == chair.StageConclusion && (next == chair.StepNextItem || next == chair.StepEndLastItem)
-	if isDecided { // otherwise the next sitting would begin with it
+	isSettled := s.view.IsItemSettled
+	if isSettled { // otherwise the next sitting would begin with it
 		ask.HelpText = i18n.T("chair.end_sitting_and_item", item.Number)
 	}
 	s.shell.Confirm(s.withWaitingPeople(ask), func() {
 		var err error
-		if isDecided {
+		if isSettled {
 			err = s.services.Chair.SubmitWithUndo(s.meetingID, meeting.SetItemState{Item: item.ID, To: meeting.Done})
 		}
 		s.closePagesAndShowResult(cmp.Or(err, s.services.Chair.SubmitForSitting(s.meetingID, meeting.EndSitting{})))

@@ -32,8 +32,12 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 		rows[len(rows)-1].Subtitle = display.Truncate(strings.Join(strings.Fields(text), " "), maxRunes)
 	}
 	if item, ok := s.findItem(w.QuestionItem); ok && v.Phase == meeting.Open && item.State == meeting.Done {
+		hint := "chair.reopen_for_questions"
+		if next, ok := s.findItem(v.NextStep.Item); ok && v.NextStep.Kind == chair.StepStartItem {
+			item, hint = next, "chair.start_for_questions"
+		}
 		add(true, true, icons.MessageSquareText, i18n.T("question.waiting", w.EarlierQuestions), func() { s.openItem(item.ID) })
-		rows[len(rows)-1].Subtitle = i18n.T("chair.reopen_for_questions", item.Number)
+		rows[len(rows)-1].Subtitle = i18n.T(hint, item.Number)
 	}
 	if item, ok := s.findItem(w.CountedItem); ok && !item.IsCurrent {
 		key := map[bool]string{false: "chair.counting_item", true: "chair.counted_item"}[w.IsTallied]

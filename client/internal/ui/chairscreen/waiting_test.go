@@ -96,6 +96,12 @@ func TestQuestionStillWaitsWhenNoItemRuns(t *testing.T) {
 			t.Error("the chair is not told of the question")
 		}
 	})
+	v.NextStep = chair.Step{Kind: chair.StepStartItem, LabelTranslationKey: "chair.start_item", LabelArgs: []string{"3"}, Item: v.Items[2].ID}
+	runWithConsole(t, v, func(t *testing.T, _ *fakeConsoleServices, _ *Screen, on fyne.Canvas) {
+		if !showsTextContaining(on, i18n.T("chair.start_for_questions", v.Items[2].Number)) {
+			t.Error("the chair is sent back to a finished item")
+		}
+	})
 }
 
 func TestChairIsLedBackToACountedVote(t *testing.T) {
@@ -114,7 +120,7 @@ func TestChairIsLedBackToACountedVote(t *testing.T) {
 
 func TestEndingTheSittingEndsADecidedItem(t *testing.T) {
 	v := viewOfMeetingInProgress()
-	v.Stage, v.NextStep.Kind, v.Waiting = chair.StageConclusion, chair.StepNextItem, agenda.WaitingForChair{Meeting: "m"}
+	v.IsItemSettled, v.Waiting = true, agenda.WaitingForChair{Meeting: "m"}
 	runWithConsole(t, v, func(t *testing.T, f *fakeConsoleServices, s *Screen, on fyne.Canvas) {
 		s.confirmEndSitting()
 		pressButton(t, on, i18n.T("chair.end_sitting"))

@@ -91,7 +91,7 @@ func (v *officialPage) Draw() fyne.CanvasObject {
 func (v *officialPage) buildPlaceholder() fyne.CanvasObject {
 	switch {
 	case v.view.Loaded:
-		return widget.EmptyState(icons.FileText, i18n.T("issuing.not_issued"), "", nil)
+		return widget.EmptyState(icons.FileText, i18n.T("issuing.not_issued"), i18n.T("issuing.not_issued_help"), nil)
 	case v.view.Status.ConnState == session.ConnOffline:
 		return widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil)
 	}

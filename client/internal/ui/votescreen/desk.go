@@ -40,6 +40,7 @@ type SecretaryPanel struct {
 	view           votes.VoteListView
 	lastErr        error
 	timeLeftChip   *widget.Chip
+	lastForm       *voteForm // the form that was opened last, or nil
 }
 
 // NewSecretaryPanel creates the panel. It takes ownership of chair and sets its meeting ID. rules returns the
@@ -65,7 +66,11 @@ func (d *SecretaryPanel) Close() { d.chairPanel.Close() }
 
 // Refresh shows the votes of an item and reports whether anything was rebuilt.
 func (d *SecretaryPanel) Refresh(meetingID string, item agenda.ItemRow) bool {
+	documentCount := len(d.item.Documents)
 	d.meetingID, d.item = meetingID, item
+	if f := d.lastForm; f != nil && len(item.Documents) != documentCount && d.stack.Top().Object == f.page {
+		f.rebuild() // the draft was still uploading when the form was opened
+	}
 	d.chairPanel.meetingID = meetingID
 	d.view = d.chairPanel.actions.ItemVotes(meetingID, item.ID)
 	d.chairPanel.view = d.view

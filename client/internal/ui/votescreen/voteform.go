@@ -80,6 +80,7 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 		page.InitialFocus = v.questionField.Focusable()
 	}
 	d.stack.Push(page)
+	d.lastForm = v
 }
 
 func (v *voteForm) closeForm() { v.secretaryPanel.stack.Back() }

@@ -207,6 +207,16 @@ func TestVoteFormDropsRemovedDocument(t *testing.T) {
 	}
 }
 
+func TestOpenVoteFormOffersADocumentThatArrives(t *testing.T) {
+	d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView()}, lightTheme, tabletSize)
+	empty := testItem()
+	empty.Documents = nil
+	d.Refresh(d.meetingID, empty)
+	d.openForm("", resolutionForm())
+	d.Refresh(d.meetingID, testItem())
+	pickFromList(t, canvas, i18n.T("vote.desk.no_document"), testItem().Documents[0].Title)
+}
+
 func findFieldByLabel(t *testing.T, c fyne.Canvas, key string) *input.TextField {
 	t.Helper()
 	for _, f := range findAll[*input.TextField](c) {

@@ -210,7 +210,7 @@ func (v Vote) ballotCountBlocks() []decree30.Block {
 		lines = append(lines, fmt.Sprintf("Số phiếu phát ra: %d.", r.IssuedBallots))
 	}
 	if v.isShowOfHands() {
-		lines = append(lines, fmt.Sprintf("Số người tham gia biểu quyết: %d.", r.Cast+r.InvalidBallots))
+		lines = append(lines, fmt.Sprintf("Số người được kiểm đếm: %d.", r.Cast+r.InvalidBallots))
 	} else {
 		lines = append(lines, fmt.Sprintf("Số phiếu thu được: %d.", r.Cast+r.InvalidBallots))
 	}

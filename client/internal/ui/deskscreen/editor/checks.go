@@ -64,7 +64,7 @@ func (ed *Editor) choosePeople() {
 // fixPublishProblem leads to the place where the user can fix a problem found by the checks before publishing.
 func (ed *Editor) fixPublishProblem(c admin.PublishProblem) {
 	switch {
-	case c.MessageKey == "desk.lacking_audience" && len(c.Items) > 0:
+	case (c.MessageKey == "desk.lacking_audience" || c.MessageKey == "desk.lacking_item_chair") && len(c.Items) > 0:
 		ed.chooseAudience(c.Items[0])
 	case len(c.Items) > 0:
 		ed.showItem(ed.nextItemAfterSelection(c.Items))
