@@ -173,20 +173,25 @@ func (d *decision) decideAgendaCommand(c Command) error {
 	return newRefusal(UnknownKind, c.Kind())
 }
 
+// checkRetriedItem returns nil if the command repeats the one that added the item.
+func (d *decision) checkRetriedItem(c AddItem, old AgendaItem) error {
+	details, err := d.normalizeItemDetails(c.ID, c.Type, c.Details, c.Minutes)
+	if err != nil {
+		return err
+	}
+	open := c.Restricted && !old.Restricted // a request to restrict must not succeed while the existing item is unrestricted
+	if open || details != d.state.Contents[c.ID].Details || c.Type != old.Kind || c.Minutes != old.Minutes {
+		return newRefusal(IDAlreadyUsed, "id")
+	}
+	return nil
+}
+
 func (d *decision) addItem(c AddItem) error {
 	if !text.ValidID(string(c.ID)) {
 		return newRefusal(Invalid, "id")
 	}
 	if old, ok := d.state.Items[c.ID]; ok {
-		details, err := d.normalizeItemDetails(c.ID, c.Type, c.Details, c.Minutes)
-		if err != nil {
-			return err
-		}
-		open := c.Restricted && !old.Restricted // a request to restrict must not succeed while the existing item is unrestricted
-		if open || details != d.state.Contents[c.ID].Details || c.Type != old.Kind || c.Minutes != old.Minutes {
-			return newRefusal(IDAlreadyUsed, "id")
-		}
-		return nil // a retry: already added
+		return d.checkRetriedItem(c, old)
 	}
 	if _, ok := d.state.Contents[c.ID]; ok {
 		return newRefusal(IDAlreadyUsed, "id") // the ID of a removed item, whose stream still exists

@@ -134,14 +134,10 @@ func (d *decision) decideRSVP(c Command) error {
 	return newRefusal(UnknownKind, c.Kind())
 }
 
-func (d *decision) giveRSVP(c GiveRSVP, isSecretary bool) error {
-	if c.Person == "" {
-		c.Person = d.actor.Person
-	}
-	isSelf := c.Person == d.actor.Person
+func (d *decision) checkMayGiveRSVP(c GiveRSVP, isSecretary bool) error {
 	p, ok := d.state.People[c.Person]
 	switch {
-	case !isSelf && !isSecretary:
+	case c.Person != d.actor.Person && !isSecretary:
 		return newRefusal(NotAllowed, c.Kind())
 	case !ok:
 		return newRefusal(NotFound, "person")
@@ -152,6 +148,17 @@ func (d *decision) giveRSVP(c GiveRSVP, isSecretary bool) error {
 	case !c.ExpectedStart.IsZero() && !c.ExpectedStart.Equal(d.state.Starts):
 		return newRefusal(ChangedSinceRead, "expected_start")
 	}
+	return nil
+}
+
+func (d *decision) giveRSVP(c GiveRSVP, isSecretary bool) error {
+	if c.Person == "" {
+		c.Person = d.actor.Person
+	}
+	if err := d.checkMayGiveRSVP(c, isSecretary); err != nil {
+		return err
+	}
+	isSelf := c.Person == d.actor.Person
 	c, err := c.normalize()
 	if err != nil {
 		return err

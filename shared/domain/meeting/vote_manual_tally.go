@@ -58,18 +58,7 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	}
 	again := v.State == Tallied && v.Cause == ClosedByManualTally
 	if !again {
-		if v.State != Prepared && v.State != QuestionDisplayed {
-			return newRefusal(BadState, string(v.State))
-		}
-		check, manual := *d, v
-		manual.Plan.Manual = true
-		if v.State == QuestionDisplayed && d.state.Phase == Paused { // tellers count during a break
-			check.state.Phase = Open
-		}
-		if v.State == QuestionDisplayed && v.Plan.Manual && d.state.Items[c.Item].State == Suspended { // or during another item
-			check.state.Current = c.Item
-		}
-		if err := check.checkVoteCanOpen(c.Item, manual); err != nil {
+		if err := d.checkFirstTally(c.Item, v); err != nil {
 			return err
 		}
 	}
@@ -95,6 +84,22 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	d.emitVoteResult(c.Item, v, VoteCounted{Vote: c.Vote, Result: result})
 	d.emit(c.Item, VoteTallied{c.Vote})
 	return nil
+}
+
+// checkFirstTally returns the refusal, if any, of entering a vote's counts for the first time.
+func (d *decision) checkFirstTally(item ItemID, v Voting) error {
+	if v.State != Prepared && v.State != QuestionDisplayed {
+		return newRefusal(BadState, string(v.State))
+	}
+	check, manual := *d, v
+	manual.Plan.Manual = true
+	if v.State == QuestionDisplayed && d.state.Phase == Paused { // tellers count during a break
+		check.state.Phase = Open
+	}
+	if v.State == QuestionDisplayed && v.Plan.Manual && d.state.Items[item].State == Suspended { // or during another item
+		check.state.Current = item
+	}
+	return check.checkVoteCanOpen(item, manual)
 }
 
 func resultOfManualTally(p poll.Poll, roll poll.VoterRoll, tally poll.ManualTally) (poll.Result, error) {

@@ -54,9 +54,7 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll p
 	out.AwaitsAmendedText = isAnnounced && c.awaitsAmendedText(item, v.Plan)
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
 		out.Obstacle = c.openingObstacle(item, v)
-		state := c.State.Items[item].State
-		out.NeedsItemRestart = !v.Plan.InAdvance && c.State.Phase != meeting.Closed && (state == meeting.Done || state == meeting.Suspended) &&
-			(v.State != meeting.QuestionDisplayed || !v.Plan.Manual || state == meeting.Done) // its counts can be entered
+		out.NeedsItemRestart = c.needsItemRestart(item, v)
 	}
 	for _, r := range roll.Recused {
 		out.RecusedNames = append(out.RecusedNames, c.PersonName(r.Person))
@@ -67,6 +65,12 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll p
 			out.AbsentTellerNames = append(out.AbsentTellerNames, c.PersonName(who))
 		}
 	}
+}
+
+func (c meetingContext) needsItemRestart(item meeting.ItemID, v meeting.Voting) bool {
+	state := c.State.Items[item].State
+	isBeingCounted := v.State == meeting.QuestionDisplayed && v.Plan.Manual // its counts can be entered during another item
+	return !v.Plan.InAdvance && c.State.Phase != meeting.Closed && (state == meeting.Done || state == meeting.Suspended && !isBeingCounted)
 }
 
 func (c meetingContext) awaitsAmendedText(item meeting.ItemID, plan meeting.VotePlan) bool {

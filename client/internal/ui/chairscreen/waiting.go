@@ -32,12 +32,9 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 		rows[len(rows)-1].Subtitle = display.Truncate(strings.Join(strings.Fields(text), " "), maxRunes)
 	}
 	if item, ok := s.findItem(w.QuestionItem); ok && v.Phase == meeting.Open && item.State == meeting.Done {
-		hint := "chair.reopen_for_questions"
-		if next, ok := s.findItem(v.NextStep.Item); ok && v.NextStep.Kind == chair.StepStartItem {
-			item, hint = next, "chair.start_for_questions"
-		}
-		add(true, true, icons.MessageSquareText, i18n.T("question.waiting", w.EarlierQuestions), func() { s.openItem(item.ID) })
-		rows[len(rows)-1].Subtitle = i18n.T(hint, item.Number)
+		id, hint := s.itemForWaitingQuestions(item)
+		add(true, true, icons.MessageSquareText, i18n.T("question.waiting", w.EarlierQuestions), func() { s.openItem(id) })
+		rows[len(rows)-1].Subtitle = hint
 	}
 	if item, ok := s.findItem(w.CountedItem); ok && !item.IsCurrent {
 		key := map[bool]string{false: "chair.counting_item", true: "chair.counted_item"}[w.IsTallied]
@@ -103,6 +100,14 @@ func (s *Screen) openDraftConclusions() {
 
 func (s *Screen) openQueue() {
 	s.pushSection(i18n.T("floor.title"), func() (any, bool) { return nil, s.floor.Object().Visible() }, s.floor.Object)
+}
+
+// itemForWaitingQuestions returns the item to run so that the questions of a finished item can be called.
+func (s *Screen) itemForWaitingQuestions(finished agenda.ItemRow) (id meeting.ItemID, hint string) {
+	if next, ok := s.findItem(s.view.NextStep.Item); ok && s.view.NextStep.Kind == chair.StepStartItem {
+		return next.ID, i18n.T("chair.start_for_questions", next.Number)
+	}
+	return finished.ID, i18n.T("chair.reopen_for_questions", finished.Number)
 }
 
 func (s *Screen) openQuestions() {

@@ -1,8 +1,9 @@
 package shell
 
 import (
-	"fyne.io/fyne/v2"
 	"net/url"
+
+	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"

@@ -42,8 +42,9 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 	updateConflicts := x.watchConflicts(mf, "", source.ID)
 	x.form.OnModelChange = func() {
 		updateConflicts()
-		wasReady, built := ready, false
-		if ready, built = what.refresh(); ready && !wasReady && x.formOfAddress.SelectedIndex() == 0 { // the list's row lacks it
+		isReady, built := what.refresh()
+		wasReady := ready
+		if ready = isReady; ready && !wasReady && x.formOfAddress.SelectedIndex() == 0 { // the list's row lacks it
 			address := mf.services.MeetingAdmin.MeetingEditorView(source.ID).Form.FormOfAddress
 			x.formOfAddress.Set(max(slices.Index(formsOfAddress, address), 0), true)
 		}
