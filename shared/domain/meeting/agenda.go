@@ -342,7 +342,7 @@ func (d *decision) setAudience(c SetAudience) error {
 			break
 		}
 		sub := d.state.Items[id]
-		sub.Restricted = sub.Restricted && !sub.Inherited // it inherits anew
+		sub.Restricted = sub.Restricted && !sub.Inherited // makes narrowAudience copy the parent's new audience
 		if err := d.narrowAudience(sub, audience); err != nil {
 			return err
 		}

@@ -188,8 +188,8 @@ func (svc *RoomService) UnitMeetings(unit org.UnitID, role protocol.UnitRole, do
 }
 
 // memberUpdates returns the participants to set so that a meeting's members are those of its body on the day of the
-// meeting. Whoever loses a right comes first, because a meeting has only one chairman at a time. A member who has left
-// the roster is listed too, but can only be removed.
+// meeting. Updates that remove a right are sorted first, because a meeting has only one chairman at a time. The result
+// includes members deleted from the roster, who can only be removed from the meeting.
 func memberUpdates(s meeting.State, room roster.State, day org.Date) (out []meeting.Participant) {
 	if s.Body == "" || s.Phase == meeting.Closed || len(s.Sittings) > 0 {
 		return nil

@@ -41,7 +41,7 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	out.CanExtendBreak = s.Phase == meeting.Paused && c.WouldAcceptCommand(meeting.PauseSitting{})
 	out.CanEndBreak = c.WouldCommandChangeState(meeting.ResumeSitting{})
 	out.CanEndSitting = c.WouldCommandChangeState(meeting.EndSitting{}) ||
-		out.Waiting.CountedItem != "" // the console then says what to do first
+		out.Waiting.CountedItem != "" // enabled so that the console can explain that the vote must be announced first
 	out.CanUndoSittingOpening = c.WouldCommandChangeState(meeting.EndSitting{Undo: true})
 	out.CanCloseMeeting = c.WouldCommandChangeState(meeting.Close{})
 	out.ProjectorMode, out.CanSetProjectorMode, out.HasSeats = s.ProjectorView, c.WouldAcceptCommand(meeting.SetProjectorView{}), s.Seating.Shape != seating.NoSeatingPlan

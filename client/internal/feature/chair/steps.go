@@ -28,7 +28,7 @@ type itemProgress struct {
 	item                 meeting.ItemID
 	speaker, nextSpeaker meeting.PersonID
 	isAnswering          bool // the speaker was called to answer a question
-	hasQuestions         bool // a question of this item is not answered yet
+	hasQuestions         bool // this item has had a question, and one is open here or in another item
 	hadSpeeches          bool
 	isDecided            bool // a result was announced, or the conclusion was approved
 	isConcluded          bool // the conclusion was approved
@@ -96,7 +96,7 @@ func (c meetingContext) itemProgress() itemProgress {
 	if queue := content.Floor.Requests; len(queue) > 0 {
 		p.nextSpeaker = queue[0].Person
 	}
-	// An item that has taken a question also takes those that wait in other items.
+	// Open questions of other items count only once this item has had a question.
 	p.hasQuestions = len(content.Floor.Questions) > 0 && len(c.State.OpenQuestions(c.Me)) > 0
 	p.isAnswering = slices.ContainsFunc(content.Floor.Questions, content.Floor.IsBeingAnswered)
 	_, revision := content.Conclusion()

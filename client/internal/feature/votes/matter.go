@@ -32,7 +32,7 @@ type VoteInMatter struct {
 	AbsentTellerNames []string
 	// AwaitsAmendedText is true for an announced amendment while its draft must be replaced before it can be adopted.
 	AwaitsAmendedText bool
-	// NeedsItemRestart is true for an unopened vote of an item that the room has left.
+	// NeedsItemRestart is true for an unopened vote of a finished or suspended item.
 	NeedsItemRestart bool
 	// RecusedNames lists those who have a conflict of interest.
 	RecusedNames []string

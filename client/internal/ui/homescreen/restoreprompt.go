@@ -34,7 +34,7 @@ func (a *Area) AddRestorePrompt() {
 	})
 }
 
-// showRestoreReport says what the user must send again after a restore, and what the device has already sent.
+// showRestoreReport opens a dialog that lists the changes to resend after a restore, and those already resent.
 func showRestoreReport(a *Area, _ inbox.Row) {
 	status := a.Agenda.Meetings().Status
 	var text []string
