@@ -58,6 +58,8 @@ type AgendaItem struct {
 	// TimeSpent is the total running time.
 	TimeSpent    time.Duration `json:"time_spent,omitempty"`
 	RunningSince time.Time     `json:"running_since,omitzero"`
+	// SuspendedAt is when the item was suspended. It is zero in every other state.
+	SuspendedAt time.Time `json:"suspended_at,omitzero"`
 	// AddedAt is when the item was added, if that was after publication.
 	AddedAt time.Time `json:"added_at,omitzero"`
 	// Guests records when the item's guests were called, arrived and left.
@@ -309,7 +311,8 @@ func (d *decision) changeItem(c ChangeItem) error {
 	d.emit(c.ID, ItemDetailsSet{details})
 	// If the reporter cannot see the item, add the reporter to the item's audience.
 	if r := details.Reporter; r != "" && !slices.Contains(item.Audience, r) && (item.Restricted || d.state.People[r].HasRole(Guest)) {
-		d.emit("", AudienceSet{ID: c.ID, Restricted: item.Restricted, Audience: sortedPeople(append(slices.Clone(item.Audience), r)), Wider: item.Wider, Details: e.Details})
+		audience := sortedPeople(append(slices.Clone(item.Audience), r))
+		return d.emitAudience(AudienceSet{ID: c.ID, Restricted: item.Restricted, Audience: audience, Wider: item.Wider, Details: e.Details})
 	}
 	return nil
 }
@@ -336,14 +339,19 @@ func (d *decision) setAudience(c SetAudience) error {
 	if !restricted {
 		e.Details = details
 	}
+	return d.emitAudience(e)
+}
+
+// emitAudience records an item's audience and, if the item is restricted, applies it to the sub-items.
+func (d *decision) emitAudience(e AudienceSet) error {
 	d.emit("", e)
-	for _, id := range d.state.SubItems(c.ID) {
-		if !restricted {
-			break
-		}
+	if !e.Restricted {
+		return nil
+	}
+	for _, id := range d.state.SubItems(e.ID) {
 		sub := d.state.Items[id]
 		sub.Restricted = sub.Restricted && !sub.Inherited // makes narrowAudience copy the parent's new audience
-		if err := d.narrowAudience(sub, audience); err != nil {
+		if err := d.narrowAudience(sub, e.Audience); err != nil {
 			return err
 		}
 	}

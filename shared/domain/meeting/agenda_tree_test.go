@@ -157,6 +157,11 @@ func TestSubItemFollowsItsParentUnlessItIsNarrower(t *testing.T) {
 			t.Errorf("%s does not follow", id)
 		}
 	}
+	w.mustDo(t, secretary, meeting.ChangeItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo", Reporter: viceChair}})
+	if !slices.Contains(w.state.Items["later"].Audience, viceChair) {
+		t.Error("the new reporter was added to the parent only")
+	}
+	w.mustDo(t, secretary, meeting.ChangeItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	restrict("delta")
 	restrict("alpha") // by mistake; now both lists are equal
 	if restrict("alpha", chair, member); len(w.state.Items["delta"].Audience) != 1 {

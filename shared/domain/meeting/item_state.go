@@ -234,7 +234,10 @@ func (s State) applyItemState(b ItemStateSet, at time.Time) State {
 	if !ok {
 		return s
 	}
-	i.State = b.State
+	i.State, i.SuspendedAt = b.State, time.Time{}
+	if b.State == Suspended {
+		i.SuspendedAt = at
+	}
 	s = s.withItem(i)
 	if b.State == Running {
 		s.Current = b.ID

@@ -63,7 +63,7 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 		}
 	}
 	v = d.updateVoteRule(c.Item, v)
-	roll := d.state.rollOfThosePresent(c.Item, v)
+	roll := d.state.withAttendanceAtSuspension(c.Item).rollOfThosePresent(c.Item, v)
 	countsLeavers := max(c.Tally.Cast, c.Tally.Issued) > roll.CountVotersPresent() // only the ballots show that they took part
 	if countsLeavers {
 		roll = d.state.RollForManualTally(c.Item, v)
@@ -78,7 +78,8 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	if sealed := d.state.Sealed[c.Item].Votes[c.Vote]; again && sealed.Counted && sealed.Result.Equal(result) && slices.Equal(v.Roll.Absent, roll.Absent) {
 		return nil
 	}
-	d.emit(c.Item, VoteOpened{Vote: c.Vote, Roll: roll, About: d.resolveDocumentVersion(c.Item, v.Plan.About), SincePosed: countsLeavers})
+	sincePosed := countsLeavers || d.state.Items[c.Item].State == Suspended
+	d.emit(c.Item, VoteOpened{Vote: c.Vote, Roll: roll, About: d.resolveDocumentVersion(c.Item, v.Plan.About), SincePosed: sincePosed && !v.Posed.IsZero()})
 	d.emit(c.Item, VoteClosed{c.Vote, ClosedByManualTally})
 	v.Roll = roll
 	d.emitVoteResult(c.Item, v, VoteCounted{Vote: c.Vote, Result: result})
@@ -145,8 +146,31 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 // RollForManualTally returns the widest roll against which counts are checked if they are entered or corrected now. The first
 // entry fixes the base, and the announcement fixes who was present.
 func (s State) RollForManualTally(item ItemID, v Voting) poll.VoterRoll {
-	s.Attendance = s.Attendance.WithEntry(attendance.PresenceChange{As: attendance.Present}, s.leftDuringPaperVote(v)...)
+	leavers, before := s.leftDuringPaperVote(v), s.withAttendanceAtSuspension(item)
+	for who := range s.Attendance {
+		if before.IsPresent(who) && !s.IsPresent(who) {
+			leavers = append(leavers, who)
+		}
+	}
+	s.Attendance = s.Attendance.WithEntry(attendance.PresenceChange{As: attendance.Present}, leavers...)
 	return s.rollOfThosePresent(item, v)
+}
+
+// withAttendanceAtSuspension returns the state without the arrivals and departures since an item was suspended. A vote
+// that is counted during another item was held before them.
+func (s State) withAttendanceAtSuspension(item ItemID) State {
+	since := s.Items[item].SuspendedAt
+	if since.IsZero() {
+		return s
+	}
+	register := attendance.Register{}
+	for who, entries := range s.Attendance {
+		register[who] = slices.DeleteFunc(slices.Clone(entries), func(e attendance.PresenceChange) bool {
+			return e.At.After(since) && (e.As == attendance.Present || e.As == attendance.Left)
+		})
+	}
+	s.Attendance = register
+	return s
 }
 
 func (s State) rollOfThosePresent(item ItemID, v Voting) poll.VoterRoll {

@@ -3,6 +3,7 @@ package meeting_test
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
@@ -171,4 +172,32 @@ func TestPaperBallotsAreCountedInTheirSitting(t *testing.T) {
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: secretVoteID})
 	w.mustDo(t, chair, meeting.EndSitting{})
+}
+
+func TestCountsEnteredDuringAnotherItemKeepTheVotersOfThatTime(t *testing.T) {
+	for _, id := range []meeting.VoteID{secretVoteID, liveResultsVoteID} {
+		w := newOpenMeeting(t)
+		plan := w.voteByID(id).Plan
+		plan.Manual = true
+		w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: id, Plan: plan})
+		for _, c := range []meeting.Command{
+			meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Absent},
+			meeting.PoseVote{Item: "alpha", Vote: id},
+			meeting.SetItemState{Item: "gamma", To: meeting.Running},
+			meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Left},
+			meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Present},
+			meeting.EnterManualTally{Item: "alpha", Vote: id, Tally: poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}},
+		} {
+			w.now = w.now.Add(time.Minute)
+			w.mustDo(t, secondSecretary, c)
+		}
+		if v := w.voteByID(id); !slices.Equal(v.Roll.Absent, []meeting.PersonID{viceChair}) || !v.Opened.Equal(v.Posed) {
+			t.Errorf("%s: absent %v, posed %v, opened %v", id, v.Roll.Absent, v.Posed, v.Opened)
+		}
+		// A third ballot shows that the late check-in was only forgotten.
+		w.mustDo(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: id, Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}})
+		if absent := w.voteByID(id).Roll.Absent; len(absent) != 0 {
+			t.Errorf("%s: with three ballots, the absent are %v", id, absent)
+		}
+	}
 }
