@@ -90,7 +90,7 @@ func (d *decision) describe(desc Description, reason string) error {
 }
 
 // releaseStandIns ends the substitutions for one person, or for everybody if of is "". They could cost a member the vote.
-// A stand-in leaves the meeting, unless they have another role or cannot be removed. After a sitting nothing changes,
+// A stand-in leaves the meeting, unless they are also invited in person or cannot be removed. After a sitting nothing changes,
 // because the minutes must say whom the stand-in represented.
 func (d *decision) releaseStandIns(of PersonID) {
 	if d.state.Phase != Published {
@@ -101,12 +101,21 @@ func (d *decision) releaseStandIns(of PersonID) {
 		if p.StandInFor == "" || of != "" && p.StandInFor != of {
 			continue
 		}
-		hasOwnRole := slices.ContainsFunc(p.Roles, func(r Role) bool { return r != Guest })
-		if hasOwnRole || d.removeParticipant(who) != nil {
+		if d.state.hasOwnInvitation(p) || d.removeParticipant(who) != nil {
 			p.StandInFor = ""
 			d.emit("", ParticipantSet{p})
 		}
 	}
+}
+
+// hasOwnInvitation reports whether a stand-in has a role or access that does not come from the person whom they represent.
+func (s State) hasOwnInvitation(p Participant) bool {
+	hasOwnItem := slices.ContainsFunc(s.Agenda, func(id ItemID) bool {
+		audience := s.Items[id].Audience
+		return s.ItemDetails(id).Reporter == p.Person || slices.Contains(audience, p.Person) && !slices.Contains(audience, p.StandInFor)
+	})
+	return hasOwnItem || p.WholeMeetingGuest && !s.People[p.StandInFor].WholeMeetingGuest ||
+		slices.ContainsFunc(p.Roles, func(r Role) bool { return r != Guest })
 }
 
 // moveSubmissionDeadlines moves the deadline of each awaited submission by as many days as the meeting moved, but not

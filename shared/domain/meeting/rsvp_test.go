@@ -156,3 +156,19 @@ func TestAbsenceReasonIsReplacedAndCleared(t *testing.T) {
 		}
 	}
 }
+
+func TestStandInWithAnInvitationOfTheirOwnStaysInTheMeeting(t *testing.T) {
+	itemGuest := meeting.Participant{Person: "x", Name: "Người dự thay", Roles: []meeting.Role{meeting.Guest}, StandInFor: member}
+	for _, p := range []meeting.Participant{itemGuest, {Person: "x", Name: "Người dự thay", WholeMeetingGuest: true, StandInFor: member}} {
+		w := newPublishedMeeting(t)
+		w.mustDo(t, member, meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Name: p.Name})
+		w.mustDo(t, secretary, meeting.SetParticipant{Participant: p})
+		if !p.WholeMeetingGuest {
+			w.mustDo(t, secretary, meeting.SetAudience{ID: "gamma", Audience: []meeting.PersonID{p.Person}})
+		}
+		w.mustDo(t, member, meeting.GiveRSVP{Reply: meeting.Coming})
+		if got, ok := w.state.People[p.Person]; !ok || got.StandInFor != "" {
+			t.Errorf("%+v became %+v", p, got)
+		}
+	}
+}

@@ -144,9 +144,8 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 		if !pp.meeting.View.InvitationResponses.CanRecordResponses {
 			return pane.FormLayout(i18n.T("rsvp.list"), h.Back, nil, objects...)
 		}
-		note := func(a meeting.GiveRSVP) { _ = pp.recordReplyForPerson(row, a) } // recordReplyForPerson shows the error
 		replies := widget.NewWrappingRow(theme.Gap,
-			widget.NewButton(i18n.T("rsvp.coming"), widget.ButtonTinted, func() { note(meeting.GiveRSVP{Reply: meeting.Coming}) }).WithIcon(icons.Check),
+			widget.NewButton(i18n.T("rsvp.coming"), widget.ButtonTinted, func() { pp.recordComing(row) }).WithIcon(icons.Check),
 			widget.NewButton(i18n.T("rsvp.absent"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.Absent) }).WithIcon(icons.X))
 		if !row.MustAttendInPerson {
 			replies.Add(widget.NewButton(i18n.T("rsvp.stand_in"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.SendsSubstitute) }).WithIcon(icons.Users))
@@ -156,11 +155,23 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 	})
 }
 
-// recordReplyForPerson records a reply on behalf of a person. Undo restores their earlier reply, if any.
+// recordComing records that a person will attend. It asks first if they have a stand-in, whom this reply releases.
+func (pp *Pages) recordComing(row admin.InviteeResponseRow) {
+	record := func() { _ = pp.recordReplyForPerson(row, meeting.GiveRSVP{Reply: meeting.Coming}) } // it shows the error
+	if row.StandInName == "" {
+		record()
+		return
+	}
+	pp.host.Confirm(widget.Confirmation{Title: i18n.T("rsvp.comes_in_person", row.Name), HelpText: i18n.T("rsvp.comes_in_person_help", row.StandInName),
+		YesLabel: i18n.T("rsvp.coming"), NoLabel: i18n.T("common.cancel")}, record)
+}
+
+// recordReplyForPerson records a reply on behalf of a person. Undo restores their earlier reply, if any. It is not offered
+// for a person with a stand-in, because it could not add the stand-in to the meeting again.
 func (pp *Pages) recordReplyForPerson(row admin.InviteeResponseRow, reply meeting.GiveRSVP) error {
 	reply.Person = row.ID
 	err := pp.services.Agenda.AnswerInvitation(pp.meeting.ID, reply)
-	if err == nil && row.Answer.Reply != "" && !row.IsImplied {
+	if err == nil && row.Answer.Reply != "" && !row.IsImplied && row.StandInName == "" {
 		before := meeting.GiveRSVP{Person: row.ID, Reply: row.Answer.Reply, Reason: row.Answer.Reason, Name: row.Answer.Name, Position: row.Answer.Position}
 		give := func(a meeting.GiveRSVP) func() error {
 			return func() error { return pp.services.Agenda.AnswerInvitation(pp.meeting.ID, a) }

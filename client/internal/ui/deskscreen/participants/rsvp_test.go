@@ -20,6 +20,22 @@ func TestSecretaryRecordsAndUndoesReply(t *testing.T) {
 	})
 }
 
+func TestReplyThatReleasesAStandInIsConfirmed(t *testing.T) {
+	v := desktest.ViewWithInvitationReplies()
+	for i := range v.InvitationResponses.Rows {
+		if row := &v.InvitationResponses.Rows[i]; row.ID == "tuan" {
+			row.StandInName = "Phạm Thị Chi"
+		}
+	}
+	suite.Run(t, v, func(b harness) {
+		b.UI.ReplyCells()["tuan"].OnPress()
+		b.PressButton(i18n.T("rsvp.coming"))
+		if b.AssertCalls(); !b.ShowsText(i18n.T("rsvp.comes_in_person_help", "Phạm Thị Chi")) {
+			t.Error("the secretary is not asked")
+		}
+	})
+}
+
 // The secretary fills in two fields to create an account for a stand-in, who then represents the absent person. The new
 // PIN is shown once.
 func TestCreateStandInAccount(t *testing.T) {
