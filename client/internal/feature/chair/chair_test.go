@@ -257,6 +257,9 @@ func TestOnlyAPassedMatterSettlesAnItem(t *testing.T) {
 		if got := isSettled(m.State.Contents[item]); got != c.want {
 			t.Errorf("%+v: matters %+v", c, m.State.Contents[item].Matters())
 		}
+		if m.State.Contents[item].Votes[0].Plan.InAdvance = true; isSettled(m.State.Contents[item]) {
+			t.Errorf("%+v: a vote in advance has settled the item", c)
+		}
 	}
 }
 

@@ -132,9 +132,12 @@ func (c meetingContext) canPerform(step Step) bool {
 // FollowsVoteQuestion reports whether the step is the one after a vote's question was displayed.
 func (s Step) FollowsVoteQuestion() bool { return s.Kind == StepOpenVote || s.Kind == StepEnterTally }
 
-// isSettled reports whether an item has an approved conclusion, or has settled all its matters that are not procedural.
+// isSettled reports whether an item has an approved conclusion, or has settled all its matters. Procedural matters and
+// those voted on only in advance do not count, because they do not end the discussion.
 func isSettled(c meeting.Content) bool {
 	conclusion, _ := c.Conclusion()
-	matters := slices.DeleteFunc(c.Matters(), func(m meeting.Matter) bool { return m.Kind == meeting.Procedural })
+	matters := slices.DeleteFunc(c.Matters(), func(m meeting.Matter) bool {
+		return m.Kind == meeting.Procedural || !slices.ContainsFunc(m.Votes, func(v meeting.Voting) bool { return !v.Plan.InAdvance })
+	})
 	return !conclusion.ApprovedAt.IsZero() || len(matters) > 0 && !slices.ContainsFunc(matters, func(m meeting.Matter) bool { return !m.IsSettled() })
 }
