@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/task"
@@ -145,5 +146,10 @@ func TestNoticeMarksWhatChangedAfterTheConclusion(t *testing.T) {
 	got := plainText(decree30.Document{Body: MeetingData{Tasks: []task.Task{changed}}.taskBlocks("", "Lập dự toán.")})
 	if !strings.Contains(got, "“Lập dự toán”, sau khi giao, đã được chuyển cho đồng chí Vũ Hà chủ trì. Thời hạn (đã điều chỉnh") {
 		t.Errorf("extended and reassigned: %q", got)
+	}
+	guest := record.Person{Person: "ha", Name: "Vũ Hà", WholeMeetingGuest: true}
+	withGuest := MeetingData{Meeting: record.Meeting{People: []record.Person{guest}}}
+	if got := withGuest.assigneeName(task.Party{Person: "ha", Name: "Vũ Hà"}); got != "Vũ Hà" {
+		t.Errorf("a guest is named %q", got)
 	}
 }

@@ -183,6 +183,9 @@ func (s MeetingData) assigneeName(p task.Party) string {
 	if p.Unit == p.Name {
 		return p.Name
 	}
+	if at := slices.IndexFunc(s.Meeting.People, func(o record.Person) bool { return o.Person == p.Person }); at >= 0 {
+		return s.nameWithHonorific(s.Meeting.People[at])
+	}
 	return s.nameWithHonorific(record.Person{Name: p.Name, Position: p.Position, Unit: p.Unit})
 }
 
