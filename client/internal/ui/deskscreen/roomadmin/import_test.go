@@ -244,7 +244,8 @@ func TestTicksDecideWhoIsAdded(t *testing.T) {
 func TestGroupHeadingsGiveTheUnit(t *testing.T) {
 	const pasted = "TT\tHọ và tên\tChức vụ\nI\tLÃNH ĐẠO UBND\n1\tVũ An\tChủ tịch\nII\tVĂN PHÒNG HĐND VÀ UBND\n1\tVũ Ba\tVăn thư\n" +
 		"III. PHÒNG VĂN HÓA - XÃ HỘI\t\t\n1\tVũ Ca\tTrưởng phòng\n2\tBan Văn Da\tChuyên viên\n4\tCông an xã\n1\tVũ Ga\tTrưởng Công an\n" +
-		"V\tKhối đoàn thể\n1\tVũ Ha\tBí thư Đoàn\nVI. Phòng Kinh tế (05 người)\n1\tVũ La\tKế toán\nHỘI NÔNG DÂN\n1\tVũ Ma\tChủ tịch Hội"
+		"V\tKhối đoàn thể\n1\tVũ Ha\tBí thư Đoàn\nVI. Phòng Kinh tế (05 người)\n1\tVũ La\tKế toán\nHỘI NÔNG DÂN\n1\tVũ Ma\tChủ tịch Hội\n" +
+		"\tTrạm Y tế\n\tLãnh đạo trạm\n1\tVũ Na\tTrạm trưởng\n\tThường trực HĐND\n1\tVũ Oanh\tPhó Chủ tịch"
 	var got []string
 	for _, r := range parseTable(pasted, admin.PeopleView{}, nil) {
 		if !r.isDoubtful {
@@ -252,7 +253,7 @@ func TestGroupHeadingsGiveTheUnit(t *testing.T) {
 		}
 	}
 	want := []string{"Vũ An|", "Vũ Ba|Văn phòng HĐND và UBND", "Vũ Ca|Phòng Văn hóa - Xã hội", "Ban Văn Da|Phòng Văn hóa - Xã hội", "Vũ Ga|Công an xã", "Vũ Ha|",
-		"Vũ La|Phòng Kinh tế", "Vũ Ma|"}
+		"Vũ La|Phòng Kinh tế", "Vũ Ma|", "Vũ Na|Trạm Y tế", "Vũ Oanh|"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q", got)
 	}

@@ -50,7 +50,9 @@ var headings = []struct {
 const maxTitleRows = 15
 
 // groupPattern matches the start of a group's heading or of a total, such as "II. Văn phòng" and "Tổng cộng: 25".
-var groupPattern = regexp.MustCompile(`^([IVX]+|[A-H])[.)/-]? |^(?i:tổng (cộng|số)|người lập|ghi chú)`)
+// A heading without a numeral must name a body or a group of units; "Lãnh đạo phòng" is a heading within a unit.
+var groupPattern = regexp.MustCompile(`^([IVX]+|[A-H])[.)/-]? |^(?i:tổng (cộng|số)|người lập|ghi chú|` +
+	`(lãnh đạo )?(khối|thường trực|ubnd|hđnd|ủy ban|uỷ ban|hội|đảng|mặt trận|đoàn thanh niên) |lãnh đạo (ubnd|hđnd|xã|phường)$|khách mời|đại biểu mời)`)
 
 // headCount matches the "(05 người)" that ends a group's heading.
 var headCount = regexp.MustCompile(`\s*\(\d+[^)]*\)$`)
