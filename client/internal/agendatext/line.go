@@ -77,10 +77,10 @@ var (
 	trailingVerb  = pattern(`^\s*(?:do )?(.*?)\s+` + verbExpr + `[\s.;]*$`)
 	presenterTail = pattern(`(?:(?:\s[-–—]|[:;.]\s)\s*|,?\s+do\s+)(` + personExpr + `|` + unitExpr + `|` + roleExpr + `)`)
 	presenterHead = pattern(`^\s*((?:` + personExpr + `|` + unitExpr + `).{0,120}?)\s*\b` + verbExpr + `\s`)
-	// onlyName and joinedBodies show that a dash is within the subject: "name - position", "HĐND - UBND".
+	// onlyName and joinedBodies detect a dash that belongs to the subject, as in "name - position", "HĐND - UBND".
 	onlyName     = pattern(`^\s*(?:đ/c|đc|đồng chí|ông|bà)(?-i:(?: \p{Lu}\p{Ll}*)+)\s*$`)
 	joinedBodies = pattern(`(?:hđnd|đảng ủy|đảng uỷ)\s*\n(?:hđnd|ubnd)`)
-	// otherVerb shows that a text is a clause, not a name.
+	// otherVerb matches a verb, which marks a text as a clause rather than a name.
 	otherVerb = pattern(`ban hành|thông qua|triển khai|đánh giá|xem xét|thảo luận|cho ý kiến|quán triệt`)
 )
 

@@ -85,7 +85,7 @@ func (o Office) exportRows() (rows [][]any) {
 	}
 	rowsByUnit := map[org.UnitID][][]any{}
 	for _, p := range o.Roster.SortedPeople() {
-		if p.Kind != roster.KindPerson { // an import knows only staff
+		if p.Kind != roster.KindPerson { // the import supports only staff accounts
 			continue
 		}
 		positions := o.Roster.Org.PositionsOf(p.ID)

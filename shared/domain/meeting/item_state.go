@@ -28,8 +28,8 @@ func (i ItemState) hasEnded() bool {
 // Commands on the state of an item. The presiding chair, or a secretary acting for the chair, may send them.
 type (
 	// SetItemState changes the state of an agenda item. When the command starts an item, the item that was running gets
-	// the state in the Previous field: Done or Suspended. The default is Done, unless a vote's question is displayed. Postponing or withdrawing an item requires a
-	// Reason.
+	// the state in the Previous field: Done or Suspended. The default is Done, unless a vote's question is displayed.
+	// Postponing or withdrawing an item requires a Reason.
 	SetItemState struct {
 		Item     ItemID    `json:"item"`
 		To       ItemState `json:"to"`
@@ -179,7 +179,7 @@ func (d *decision) startItem(c SetItemState) error {
 			previous = Suspended // the parent continues through its sub-items
 		}
 		if previous == "" && slices.ContainsFunc(d.state.Contents[cur].Votes, func(v Voting) bool { return v.State == QuestionDisplayed }) {
-			previous = Suspended // the room returns to it, for example after the tellers have counted
+			previous = Suspended // the item will be resumed, for example after the tellers have counted
 		}
 		switch previous {
 		case "", Done:

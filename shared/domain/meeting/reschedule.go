@@ -89,7 +89,7 @@ func (d *decision) describe(desc Description, reason string) error {
 	return nil
 }
 
-// releaseStandIns ends the substitutions for one person, or for everybody if of is "". They could cost a member the vote.
+// releaseStandIns ends the substitutions for one person, or for everybody if of is "". A leftover stand-in could take a member's vote.
 // A stand-in leaves the meeting, unless they are also invited in person or cannot be removed. After a sitting nothing changes,
 // because the minutes must say whom the stand-in represented.
 func (d *decision) releaseStandIns(of PersonID) {

@@ -211,7 +211,7 @@ func (d *decision) endSitting(c EndSitting) error {
 	if err := d.checkVotesFinished(d.state.Current, false); err != nil {
 		return err
 	}
-	if item, _ := d.state.ItemBeingCounted(); item != "" { // the next sitting has another roll call
+	if item, _ := d.state.ItemBeingCounted(); item != "" { // the counts must be checked against this sitting's attendance
 		return newRefusal(TallyMissing, "vote")
 	}
 	d.suspendRunningItem()

@@ -225,7 +225,7 @@ func (d *decision) extendAfterOutage(c ExtendVote) {
 	}
 }
 
-// deferAdoption takes back the displayed question on adopting a draft if the given vote amends that draft, because the
+// deferAdoption returns a displayed adoption vote to Prepared if the given vote amends that draft, because the
 // amendment is decided first.
 func (c Content) deferAdoption(vote VoteID) Content {
 	amendment, _ := c.FindVote(vote)

@@ -184,11 +184,11 @@ var (
 	fillerWords     = tokenize("phối hợp chặt chẽ với cùng và các đồng chí đ/c đc ông bà")
 )
 
-// agreements follow the subject of a sentence that agrees or comments, and assigns nothing.
+// agreements are the verbs of a sentence that only agrees or comments, and so assigns no task.
 var agreements = [][]string{tokenize("thống nhất"), tokenize("cơ bản"), tokenize("nhất trí"), tokenize("đồng ý"), tokenize("ghi nhận"),
 	tokenize("đánh giá cao"), tokenize("thông qua")}
 
-// decides matches the verbs of a sentence whose deadline is not its subject's own.
+// decides matches the verbs of a sentence in which the subject sets a deadline for somebody else.
 var decides = regexp.MustCompile(` (giao|thông qua|phân công|yêu cầu|đề nghị) `)
 
 func startsWithAgreement(words []string) bool {
@@ -300,7 +300,7 @@ func (t Task) DescriptionNamesParties() bool {
 	return len(found) == 1 && found[0].Assignee == people[0].ID && len(found[0].Helpers) == len(t.Helpers)
 }
 
-// DescriptionNamesFormerAssignee reports whether the task was reassigned, and its description still gives it to somebody else.
+// DescriptionNamesFormerAssignee reports whether the task was reassigned but its description still names the former assignee.
 func (t Task) DescriptionNamesFormerAssignee() bool {
 	if len(t.FormerAssignees) == 0 {
 		return false

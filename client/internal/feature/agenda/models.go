@@ -213,5 +213,5 @@ type PresentationView struct {
 	PageTurnUnsent bool
 }
 
-// HasPresentation is false for an item without reporter and documents, whose presenter only holds the controls.
+// HasPresentation is false for an item that has neither a reporter nor documents.
 func (i ItemRow) HasPresentation() bool { return i.ReporterName != "" || len(i.Documents) > 0 }

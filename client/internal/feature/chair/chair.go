@@ -26,7 +26,7 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	out.IsItemSettled = (out.NextStep.Kind == StepNextItem || out.NextStep.Kind == StepEndLastItem) && isSettled(s.Contents[s.Current])
 	out.Quorum, out.Guests = rollcall.QuorumForAttendanceList(c.MeetingContext), rollcall.BuildGuestsView(c.MeetingContext)
 	if out.NextStep.Kind == StepOpenSitting || out.Alternative.Kind == StepOpenSitting {
-		out.OpeningQuorum = rollcall.QuorumAfter(c.MeetingContext, meeting.OpenSitting{}) // which checks the chair in
+		out.OpeningQuorum = rollcall.QuorumAfter(c.MeetingContext, meeting.OpenSitting{}) // opening the sitting checks the chair in
 	}
 	out.Followers = v.Followers[protocol.ItemStream(meetingID, string(s.Current))]
 	for _, who := range s.Contents[s.Current].PresenterRequests {
@@ -192,7 +192,7 @@ func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 			return st
 		case v.WasAnnounced() || c.State.Contents[item].MatterOf(v).IsSettled():
 			continue
-		case v.State == meeting.QuestionDisplayed && (posed.Kind == "" || v.Posed.After(posedAt)): // as on the projector
+		case v.State == meeting.QuestionDisplayed && (posed.Kind == "" || v.Posed.After(posedAt)): // the projector also shows the latest question
 			st.Kind, st.LabelTranslationKey = StepOpenVote, "vote.chair.open"
 			st.command = meeting.OpenVote{Item: item, Vote: v.ID, PlanDigest: v.Plan.Digest()}
 			if v.Plan.Manual {

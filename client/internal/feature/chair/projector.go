@@ -96,7 +96,7 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	out.Meeting, out.Title, out.Phase, out.PhaseTranslationKey = meetingID, s.Title, s.Phase, agenda.MessageKeyByPhase[s.Phase]
 	out.Starts, out.Place, out.BreakEndsAt, out.Mode = s.Starts, s.Place, s.ResumesAt, s.ProjectorView
 	if n := len(s.Sittings); n > 0 && !s.Starts.After(s.Sittings[n-1].Ended) {
-		out.Starts = time.Time{} // it was the time of an earlier sitting
+		out.Starts = time.Time{} // the planned start applies only to the first sitting
 	}
 	out.CurrentItemHidden = c.IsCurrentItemHidden()
 	if !agenda.IsSittingInProgress(s.Phase) {

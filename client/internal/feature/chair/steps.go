@@ -114,7 +114,7 @@ func (c meetingContext) nextSteps() (next, alternative Step, stage Stage) {
 		next, alternative, stage = c.itemProgress().steps()
 	} else {
 		next = c.nextStepForPhase()
-		if c.State.Phase == meeting.Adjourned && next.Kind == StepCloseMeeting { // to reopen an item
+		if c.State.Phase == meeting.Adjourned && next.Kind == StepCloseMeeting { // another sitting lets the chair reopen an item
 			alternative = Step{Kind: StepOpenSitting, LabelTranslationKey: "chair.open_next_sitting", command: meeting.OpenSitting{}}
 		}
 	}

@@ -64,7 +64,7 @@ func (svc *Service) changeRefused(change func([]RefusedText) []RefusedText) {
 	svc.device.MarkChanged()
 }
 
-// typedText returns a command's free text. It goes by the names on the wire, so that it also covers later commands.
+// typedText returns a command's free text. It reads the JSON field names, so that new commands need no entry here.
 func typedText(c meeting.Command) string {
 	if _, isKeptOnItsPage := c.(meeting.AskQuestion); isKeptOnItsPage {
 		return ""

@@ -70,7 +70,7 @@ type Row struct {
 	Title, Source string
 	Due           time.Time // zero if there is no deadline
 	IsLate, IsNew bool
-	More          int // how many further subjects the row stands for
+	More          int // the number of additional entries that this row summarises
 
 	// The target. Each kind sets the fields that it needs. Meeting may be the ID of a poll.
 	Meeting  string
@@ -103,7 +103,7 @@ func Build(s Sources) []Row {
 	return append(s.lossRows(), rows...)
 }
 
-// lossRows tells of work that the server does not have.
+// lossRows returns the rows about work that the server refused or lost in a restore.
 func (s Sources) lossRows() (out []Row) {
 	if st := s.Meetings.Status; st.ResentNotes > 0 || st.LostTitles != "" || !st.RestoredTo.IsZero() {
 		out = append(out, Row{Kind: ReadRestoreReport})

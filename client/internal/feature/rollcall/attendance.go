@@ -187,7 +187,7 @@ type attendeesInput struct {
 // attendees builds the rows of an AttendanceView and their counts.
 var attendees = memo.New("roll call", func(in attendeesInput) (out AttendanceView) {
 	out.Rows = slices.Clone(in.Invitees)
-	stays := meeting.Sitting{Started: in.Started, Ended: in.Ended}.AttendanceFrom(in.Register) // as in the minutes
+	stays := meeting.Sitting{Started: in.Started, Ended: in.Ended}.AttendanceFrom(in.Register) // the minutes use the same calculation
 	for i := range out.Rows {
 		row := &out.Rows[i]
 		last := in.Register.LatestEntry(row.ID)

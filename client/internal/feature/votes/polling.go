@@ -376,10 +376,10 @@ func (c meetingContext) pickVoteForProjector(item meeting.ItemID) *VoteOnProject
 	return c.buildVoteOnProjector(item, *found)
 }
 
-// wasShownAfter reports whether the room last saw v after other, which comes before v in the item's list.
+// wasShownAfter reports whether v was displayed more recently than other. other must precede v in the item's list.
 func wasShownAfter(v, other meeting.Voting) bool {
 	shownAt := func(v meeting.Voting) time.Time {
-		if v.IsManual() { // entering the counts shows nothing new
+		if v.IsManual() { // the projector does not change when counts are entered
 			return cmp.Or(v.AnnouncedAt, v.Posed, v.Opened)
 		}
 		return cmp.Or(v.AnnouncedAt, v.Opened, v.Posed)

@@ -199,7 +199,7 @@ func (s *Screen) confirmEndSitting() {
 		YesLabel: i18n.T("chair.end_sitting"), NoLabel: i18n.T("common.cancel")}
 	item, _ := s.currentItem()
 	isSettled := s.view.IsItemSettled
-	if isSettled { // otherwise the next sitting would begin with it
+	if isSettled { // an unfinished item would be resumed in the next sitting
 		ask.HelpText = i18n.T("chair.end_sitting_and_item", item.Number)
 	}
 	s.shell.Confirm(s.withWaitingPeople(ask), func() {

@@ -27,7 +27,7 @@ type Area struct {
 	OpenEditor     func(id string)
 	OpenSignDialog func(id string, target protocol.SigningTarget, title string)
 
-	newestForm *answerForm // gets the file of an upload that outlasts its form
+	newestForm *answerForm // receives the file if an upload finishes after its form was closed
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.

@@ -83,7 +83,7 @@ func showRefusedText(a *Area, r inbox.Row) {
 	help := i18n.T("inbox.recover_help")
 	if code := officialdocs.SpecificCode(r.Refused.Kind, r.Refused.Code, r.Refused.What); code != "" {
 		help = i18n.Refusal(code)
-	} else if r.Refused.Code != string(meeting.BadState) { // whose message suggests another try
+	} else if r.Refused.Code != string(meeting.BadState) { // the message for BadState suggests a retry, which cannot succeed
 		help = i18n.Refusal(device.TranslatableErrorCode(r.Refused.Code))
 	}
 	dialog := widget.NewDialog(widget.NewScroll(widget.Column(18, widget.NewText(i18n.T("inbox.recover_text"), widget.StyleHeading),

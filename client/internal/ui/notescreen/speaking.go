@@ -28,7 +28,7 @@ func (a *Area) EditSpeakingNote(meetingID string, item meeting.ItemID) {
 			field.SetError(i18n.Refusal("too_long"))
 			return false
 		}
-		if field.Text() == note.Text { // opened for reading; another device may have a newer text
+		if field.Text() == note.Text { // unchanged; saving could overwrite a newer text from another device
 			return true
 		}
 		if err := a.Notes.SetSpeakingNote(meetingID, item, field.Text()); err != nil {

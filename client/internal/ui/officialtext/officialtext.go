@@ -1,4 +1,4 @@
-// Package officialtext words the state, the steps and the signatures of an official document in the user's language.
+// Package officialtext formats the state, the steps and the signatures of an official document in the user's language.
 package officialtext
 
 import (

@@ -216,7 +216,7 @@ func (v *signPage) findCertificates() {
 				v.state.searching, v.state.certificates = false, found
 				isWrongSeal := func(c signing.Certificate) bool { return v.Signing.IsOtherUnitsSeal(c, v.document) }
 				if isWrongSeal(v.state.choice.Certificate) {
-					v.state.choice.Image = nil // it shows the other unit's seal
+					v.state.choice.Image = nil // the saved image is the seal of another issuer
 				}
 				if chosen := &v.state.choice.Certificate; chosen.Fingerprint == "" || isWrongSeal(*chosen) {
 					*chosen = v.Signing.SuggestCertificate(slices.DeleteFunc(slices.Clone(found), isWrongSeal), v.document)

@@ -83,7 +83,7 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 				until = display.FormatDueDate(w.Due)
 			}
 			grant := taskAction{"task.grant", icons.Check, func() { v.showCommandResult(a.Steps.SetTaskDeadline(v.id, w.Due, "")) }}
-			if w.Due != "" && w.Due < a.Tasks.TaskMonthCalendar(time.Time{}).TodayDate { // a day that has passed cannot be granted
+			if w.Due != "" && w.Due < a.Tasks.TaskMonthCalendar(time.Time{}).TodayDate { // a deadline cannot be extended to a past date
 				grant = taskAction{"task.do.set_due", icons.Clock, v.newFormOpenHandler(changeDueDateAction)}
 			}
 			panel(i18n.T(w.messageTranslationKey, who, until), w.Text, grant, v.declineAction(w))

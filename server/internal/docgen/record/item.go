@@ -50,7 +50,7 @@ type itemEvent struct {
 	arrivedLate  bool // see Question.ArrivedLate
 	vote         meeting.VoteID
 	change       *AgendaChange
-	wasCalled    bool // the question stands where it was called for an answer
+	wasCalled    bool // the entry is placed at the time when the question was called
 }
 
 func (b *meetingRecordBuilder) item(id meeting.ItemID) *itemHistory {
@@ -151,7 +151,7 @@ func (b *meetingRecordBuilder) trackRunningItem(e meeting.Event) {
 		h.sittingNumbers, h.openedAtBySitting[sitting] = append(h.sittingNumbers, sitting), e.At
 	}
 	h.reporter = b.state.ItemDetails(id).Reporter
-	// A hand-over after the conclusion does not change whose it is, unless the new chair goes on with the item.
+	// A conclusion stays with its chair after a hand-over, unless the new chair continues the item.
 	if set, _ := e.Body.(meeting.ItemStateSet); len(b.state.Contents[id].Conclusions) == 0 || e.Item == id || set.ID == id {
 		h.chair = b.state.Presiding
 	}

@@ -101,7 +101,7 @@ func (s MeetingData) noticeIntroText(sitting record.Sitting) string {
 	return text + s.noticeAttendanceText(sitting) + "."
 }
 
-// noticeAttendanceText is empty for a restricted item, in which not all who attended took part.
+// noticeAttendanceText is empty for a restricted item, because some attendees were not in its audience.
 func (s MeetingData) noticeAttendanceText(sitting record.Sitting) string {
 	if sitting.MemberCount == 0 || s.Item != "" {
 		return ""
@@ -160,11 +160,11 @@ func (s MeetingData) taskBlocks(item meeting.ItemID, conclusion string) (out []d
 		work := strings.TrimRight(strings.Join(strings.Fields(t.Description), " "), ".;")
 		details := taskDetails(t)
 		if t.IsStatedIn(conclusion) {
-			if label = "Bổ sung về nhiệm vụ được giao:"; details == "" && !isPassedOn(t) {
+			if label = "Bổ sung về nhiệm vụ được giao:"; details == "" && !isReassignedWithOldWording(t) {
 				continue
 			}
 		}
-		if isPassedOn(t) { // quoted, so that it does not read as another order
+		if isReassignedWithOldWording(t) { // quoted, so that it does not read as another order
 			work = "Nhiệm vụ “" + work + "”, sau khi giao, đã được chuyển cho " + s.assigneeName(t.Assignee) + " chủ trì"
 		}
 		out = append(out, paragraphPart("task "+string(t.ID), "- "+work+"."+details))
@@ -175,8 +175,10 @@ func (s MeetingData) taskBlocks(item meeting.ItemID, conclusion string) (out []d
 	return append([]decree30.Block{paragraphPart("tasks", label)}, out...)
 }
 
-// isPassedOn reports whether a task has another assignee than the one whom the conclusion gave it to.
-func isPassedOn(t task.Task) bool { return len(t.FormerAssignees) > 0 && !t.RewordedSinceReassignment }
+// isReassignedWithOldWording reports whether a task was reassigned and its description has not been updated since.
+func isReassignedWithOldWording(t task.Task) bool {
+	return len(t.FormerAssignees) > 0 && !t.RewordedSinceReassignment
+}
 
 // assigneeName names a person as the rest of the document does, whether or not they take part in the meeting.
 func (s MeetingData) assigneeName(p task.Party) string {
@@ -194,7 +196,7 @@ func (s MeetingData) assigneeName(p task.Party) string {
 func taskDetails(t task.Task) (out string) {
 	adjusted := map[bool]string{true: " (đã điều chỉnh sau khi giao)"}
 	if !t.DescriptionNamesParties() {
-		if !isPassedOn(t) {
+		if !isReassignedWithOldWording(t) {
 			out = " Chủ trì" + adjusted[len(t.FormerAssignees) > 0] + ": " + partyName(t.Assignee) + "."
 		}
 		var helpers []string

@@ -163,7 +163,7 @@ func (s MeetingData) attendanceAtOpeningText(sitting record.Sitting) string {
 		verb = "đã ghi nhận"
 	}
 	when := "khai mạc"
-	if sitting.Number > 1 { // a session is opened only once
+	if sitting.Number > 1 { // only the first sitting opens the meeting
 		when = "bắt đầu buổi họp"
 	}
 	text := fmt.Sprintf(s.terms("Khi %s %s %d/%d thành viên có mặt"), when, verb, q.Present, q.Members)

@@ -96,7 +96,7 @@ func (x *fileAssignmentPage) matchFiles(files []admin.File, fallbackItem meeting
 				p.item = other
 			}
 		}
-		if chosen, _ := x.section.meeting.FindItem(fallbackItem); chosen.Restricted { // the numbers may only order the files within it
+		if chosen, _ := x.section.meeting.FindItem(fallbackItem); chosen.Restricted { // a number in a file name may be a position within this item
 			p.item, p.contradictsNumber, p.isKeptInRestrictedItem = fallbackItem, false, p.item != "" && p.item != fallbackItem
 		}
 		if p.item == "" {

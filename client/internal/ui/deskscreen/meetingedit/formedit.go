@@ -39,7 +39,7 @@ func (e *FormEditTracker[F]) Save(edited F) error {
 		if err := e.Set(now, want); err != nil {
 			return err
 		}
-		// Undo also reverts what the commands did besides, such as adding a presenter to the audience.
+		// Undo also reverts the commands' side effects, such as adding a presenter to the audience.
 		e.Session.Reload()
 		if saved, ok := e.Current(); ok {
 			want = e.Merge(want, now, saved, false)

@@ -220,7 +220,7 @@ func (pp *Pages) openStandInForm(row admin.InviteeResponseRow) {
 	honorific := deskui.NewHonorificDropDown(roster.NoHonorific)
 	f.Save = func() error {
 		p := roster.Person{Kind: roster.KindPerson, Position: position.Value(), Unit: row.Unit, Order: row.Precedence}
-		if p.Order > 0 { // a unit's tasks go to its first person, who must remain the absentee
+		if p.Order > 0 { // a unit's tasks go to its highest-ranking person, so the stand-in must rank below the absentee
 			p.Order = min(p.Order+1, roster.MaxOrder)
 		}
 		if absentee, _ := pp.services.RoomAdmin.People().Person(row.ID); absentee.IsOutsider {

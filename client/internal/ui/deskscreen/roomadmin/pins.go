@@ -34,7 +34,7 @@ func (rp *Pages) openPINReset() {
 		if n == 0 {
 			give.SetLabel(i18n.T("pins.choose"))
 		}
-		if n > protocol.MaxPINHandouts { // their old PINs would be gone before the slips are refused
+		if n > protocol.MaxPINHandouts { // check first, because the slips would be refused only after the PINs were replaced
 			give.SetLabel(i18n.T("pins.too_many", protocol.MaxPINHandouts))
 		}
 		give.SetEnabled(n > 0 && n <= protocol.MaxPINHandouts)
