@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/app"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
 )
 
 // These are keys in the browser's sessionStorage. Each tab has its own sessionStorage, which survives page reloads and
@@ -64,10 +65,19 @@ func continueStartPage(o *device.Options) {
 	_ = json.Unmarshal([]byte(startPage().Call("takeSignIn").String()), &o.PageSignIn) // without it, the cookie still works
 }
 
-// connectToTab tells the start page whether a user is signed in, and saves the screen when the tab is hidden.
+// connectToTab tells the start page whether a user is signed in, takes a name that was tapped there, and saves the screen
+// when the tab is hidden.
 func connectToTab(d *device.Device, ui *app.App) (stop func()) {
 	startPage().Call("onHidden", js.FuncOf(func(js.Value, []js.Value) any {
 		go mainthread.Do(ui.SaveScreen) // it has run when this callback returns, because Go returns only once it is idle
+		return nil
+	}))
+	startPage().Call("onPersonTapped", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		person := meeting.PersonID(args[0].String())
+		go mainthread.Do(func() {
+			ui.Shell.Options.TappedPerson = person
+			ui.Shell.Update()
+		})
 		return nil
 	}))
 	var last device.SignInStage

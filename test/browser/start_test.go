@@ -173,6 +173,27 @@ func TestClientWaitsForASignInThatHasBegun(t *testing.T) {
 	b.assertNoConsoleErrors()
 }
 
+func TestNameTappedWhileTheClientStartsIsSelected(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	member := h.personWithRole("delegate")
+	b := newTab(t, startBrowser(t, h), portraitTablet)
+	b.addInitScript(holdProgramScript)
+	b.navigate(h.proxyURL + "/")
+	b.waitForHTML("#names", member.Name)
+	// Keep the names on screen after the hand-over, as on a slow tablet.
+	eval[int](b, `phonghopStart.whenUncovered = then => { window.uncoverClient = then }, releaseProgram(), 0`)
+	b.waitFor("the client has drawn", func() bool { return eval[bool](b, `!!window.uncoverClient`) })
+	b.tapElement(inPages(`a[href$="person=` + member.ID + `"]`))
+	eval[int](b, `uncoverClient(), 0`)
+	b.waitForClient()
+	b.tapAndExpect(button("signin.own"), textBox("signin.pin"))
+	if !eval[bool](b, `document.getElementById("mirror").textContent.includes(`+strconv.Quote(member.Name)+`)`) {
+		t.Error("another person is selected")
+	}
+	b.assertNoConsoleErrors()
+}
+
 // textShift returns the largest distance in CSS pixels between the edges of the dark pixels in the middle of two screenshots.
 func (b *browserTab) textShift(before, after image.Image) (shift float64) {
 	var edges [2]image.Rectangle

@@ -31,6 +31,8 @@ type Options struct {
 	History History
 	// QRCodeTarget is the content of the QR code that opened the app, if any.
 	QRCodeTarget QRCodeTarget
+	// TappedPerson is the name that the user tapped on the browser's start page. The sign-in screen selects and clears it.
+	TappedPerson meeting.PersonID
 	// Unencrypted is true if the connection uses plain HTTP. Every screen then shows a warning.
 	Unencrypted bool
 	// ToggleFullScreen toggles the browser's full-screen mode. It is nil where that is not supported.

@@ -69,6 +69,9 @@ func (v *signInPage) Model() any {
 			v.selectedPersonID = who
 		}
 	}
+	if o := &v.Shell.Options; o.TappedPerson != "" && len(v.signInView.People) > 0 {
+		v.selectedPersonID, o.TappedPerson = o.TappedPerson, ""
+	}
 	if v.signInView.NamesHidden && !v.isLastUserPreselected { // a seat card names its person by ID, which the server accepts as a name
 		v.isLastUserPreselected, v.typedName = true, string(v.Shell.Options.QRCodeTarget.Person)
 	}

@@ -20,6 +20,7 @@
   var pin = ""; // for the client's idle lock; never stored
   var onReady = null, isHandedOver = false, givesPlace = false;
   var onUncovered = null, isUncovered = false;
+  var tappedPerson = "", onPersonTapped = null; // a name that was tapped while the client was starting, and its receiver
   var hasResponded = false, hasFailed = false; // the requests since limitCover was called
   var lastPage = null, pictureRequest = null;
   var colorScheme; // "light", "dark", or "" to follow the system
@@ -320,8 +321,21 @@
       if (!isHandedOver || isClosed) return;
       e.stopImmediatePropagation();
       if (name === "click" || name === "submit") e.preventDefault();
+      if (name === "click") rememberTappedName(e);
     }, { capture: true, passive: name !== "click" && name !== "submit" });
   });
+
+  function rememberTappedName(e) {
+    var link = e.composedPath().find(function (element) { return element.matches && element.matches("#names a"); });
+    if (!link) return;
+    tappedPerson = new URLSearchParams(link.search).get("person");
+    root.querySelectorAll("#names a").forEach(function (a) { a.style.opacity = a === link ? "" : 0.45; });
+    passTappedName();
+  }
+
+  function passTappedName() {
+    if (tappedPerson && onPersonTapped) onPersonTapped(tappedPerson);
+  }
 
   function isCovered() {
     return !isClosed && !isUncovered && !!(lastPage || shown.data.person);
@@ -433,6 +447,11 @@
       var result = JSON.stringify(stored && Object.assign({ pin: signIn && signIn.at === stored.at ? pin : "" }, stored));
       pin = "";
       return result;
+    },
+    // onPersonTapped registers the client's function that preselects a person, given their ID.
+    onPersonTapped: function (client) {
+      onPersonTapped = client;
+      passTappedName();
     },
     setSignedIn: function (isSignedIn, usage) {
       if (usage) write(usageKey, usage);
