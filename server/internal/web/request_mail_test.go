@@ -95,6 +95,21 @@ func TestApproverAndSignerAreMailedOnce(t *testing.T) { // [O17]
 	f.wantLastEmail("Trình duyệt Biên bản nội dung 2", "nhân sự")
 }
 
+func TestMembersAreMailedOnceWhenAskedForComments(t *testing.T) { // [O17]
+	f := newOfficialFixture(t, servertest.New(t))
+	f.setAddresses()
+	f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
+	f.restart(true)
+	f.wantEmails("chair")
+	until := f.room.Services().Registry.Now().Add(72 * time.Hour)
+	f.secretary.runCommand(testMeetingID, meeting.RequestOfficialComments{OfficialRef: minutesRef, Version: 1, Until: until})
+	for range 2 {
+		f.restart(true)
+		f.wantEmails("chair", "delegate")
+	}
+	f.wantLastEmail("Hạn góp ý: ", "phương án")
+}
+
 func TestRequestForApprovalIsDroppedWhenNothingWaits(t *testing.T) { // [O17]
 	for name, change := range map[string]func(f *officialFixture, hash string){
 		"approved": func(f *officialFixture, hash string) {

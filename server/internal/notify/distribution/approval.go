@@ -6,13 +6,16 @@ import (
 	"slices"
 	"time"
 
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
 )
 
 // officialRequests asks the chairs to approve each submitted document, and the signers to sign each approved one. The
-// person who took the previous step is not asked, because their screen has already shown the next one.
+// person who took the previous step is not asked, because their screen has already shown the next one. It includes the
+// requests for comments.
 func (s Service) officialRequests(state meeting.State, room roster.State, now time.Time) (out []request) {
 	for _, ref := range state.RecordedOfficialRefs() {
 		v := meeting.OfficialVersion{Ref: ref, Version: state.OfficialDocument(ref).Latest()}
@@ -31,12 +34,32 @@ func (s Service) officialRequests(state meeting.State, room roster.State, now ti
 		})
 		name := state.OfficialTitle(v) // without the subject, which may be the title of a confidential draft
 		out = append(out, request{
-			requestID: requestID{Topic: fmt.Sprintf("%s/%s/%s/%s", step, ref.Type, ref.Item, ref.Key), Occasion: previous.At.UnixMilli()},
+			requestID: requestID{Topic: requestTopic(step, ref), Occasion: previous.At.UnixMilli()},
 			people:    people, expires: previous.At.Add(deliveryPeriod),
 			subject: s.subject("Trình "+verb+" "+name, state),
 			text: name + " đang chờ đồng chí " + verb + ".\n" + s.titleLine(state) +
 				"\nKính đề nghị đồng chí xem xét, " + verb + " văn bản trong ứng dụng Phòng họp không giấy.",
-		})
+		}, s.commentRequest(state, v, now))
 	}
 	return out
+}
+
+// commentRequest asks the members who have not commented yet, once for each deadline.
+func (s Service) commentRequest(state meeting.State, v meeting.OfficialVersion, now time.Time) request {
+	name := state.OfficialTitle(v)
+	return request{
+		requestID: requestID{Topic: requestTopic(official.StepComment, v.Ref), Occasion: v.CommentsUntil.UnixMilli()},
+		people: slices.DeleteFunc(slices.Sorted(maps.Keys(state.People)), func(who roster.PersonID) bool {
+			return state.NextOfficialStep(who, v.Ref, now) != official.StepComment
+		}),
+		expires: v.CommentsUntil,
+		subject: s.subject("Lấy ý kiến dự thảo "+name, state),
+		text: "Dự thảo " + name + " đang chờ đồng chí góp ý.\n" + s.titleLine(state) +
+			"\nHạn góp ý: " + datefmt.LongTimeAndDate(v.CommentsUntil.In(workday.VietnamTimeZone)) +
+			".\nKính đề nghị đồng chí đọc và góp ý trong ứng dụng Phòng họp không giấy.",
+	}
+}
+
+func requestTopic(step official.Step, ref meeting.OfficialRef) string {
+	return fmt.Sprintf("%s/%s/%s/%s", step, ref.Type, ref.Item, ref.Key)
 }

@@ -43,9 +43,9 @@ func (s Service) RunRequests(ctx context.Context) {
 	repeat(ctx, requestCheckInterval, s.QueueRequests)
 }
 
-// QueueRequests queues e-mails to those who must approve or answer a consultation, approve or sign an official document,
-// or name the attendees of an invited unit. Each person gets one e-mail per occasion, also across restarts. It only logs
-// failures, because RunRequests tries again.
+// QueueRequests queues e-mails to those who must approve or answer a consultation, comment on, approve or sign an
+// official document, or name the attendees of an invited unit. Each person gets one e-mail per occasion, also across
+// restarts. It only logs failures, because RunRequests tries again.
 func (s Service) QueueRequests(ctx context.Context) {
 	if !s.Mail.Enabled() {
 		return
