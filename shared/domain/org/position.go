@@ -85,10 +85,24 @@ func TitleWithUnit(title, unit string) string {
 			return title
 		}
 	}
-	if has("phòng") || has("ban") || has("sở") || has("xã") || has("phường") { // the title names another unit
+	namesDepartment := has("phòng") || has("sở") || has("ban") && !has("uỷ", "ban")
+	if name := withoutLocality(unitKey); !namesDepartment && len(name) > 2 && has(name[len(name)-2:]...) {
+		return title // as in "Chỉ huy trưởng Quân sự" of "Ban Chỉ huy Quân sự xã"
+	}
+	if namesDepartment || has("ban") || has("xã") || has("phường") { // the title names another unit
 		return title + ", " + unit
 	}
 	return title + " " + unit
+}
+
+// withoutLocality returns the words of a UnitKey that precede its commune or ward.
+func withoutLocality(words []string) []string {
+	for i, w := range words {
+		if w == "phường" || w == "xã" && (i+1 == len(words) || words[i+1] != "hội") {
+			return words[:i]
+		}
+	}
+	return words
 }
 
 // Appoint returns the change that gives a person a title and a unit from today on. Both are text as PostOn gives it; the

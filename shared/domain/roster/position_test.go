@@ -50,6 +50,12 @@ func TestFullPositionNamesTheUnitOnce(t *testing.T) {
 		{"Trưởng phòng", "Sở Y tế", "Trưởng phòng, Sở Y tế"},
 		{"Chánh Văn phòng", "Văn phòng HĐND và UBND", "Chánh Văn phòng HĐND và UBND"},
 		{"Phó Bí thư, Chủ tịch UBND xã", "Ủy ban nhân dân xã Tân Minh", "Phó Bí thư, Chủ tịch UBND xã Tân Minh"},
+		{"Chỉ huy trưởng Quân sự", "Ban Chỉ huy Quân sự", "Chỉ huy trưởng Quân sự"},
+		{"Chỉ huy trưởng Quân sự xã", "Ban Chỉ huy Quân sự xã Tân Lập", "Chỉ huy trưởng Quân sự xã"},
+		{"Phó Chỉ huy", "Ban Chỉ huy Quân sự", "Phó Chỉ huy Ban Chỉ huy Quân sự"},
+		{"Công chức Văn hóa - Xã hội", "Phòng Văn hóa - Xã hội", "Công chức Văn hóa - Xã hội"},
+		{"Trưởng phòng Kế hoạch - Tài chính", "Sở Tài chính", "Trưởng phòng Kế hoạch - Tài chính, Sở Tài chính"},
+		{"Chủ tịch UBND phường", "HĐND phường Tân An", "Chủ tịch UBND phường"},
 		{"", "Sở Y tế", "Sở Y tế"},
 	} {
 		if got := (Person{Position: c[0], Unit: c[1]}).FullPosition(); got != c[2] || org.TitleWithUnit(got, c[1]) != got {

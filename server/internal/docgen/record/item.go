@@ -150,6 +150,9 @@ func (b *meetingRecordBuilder) trackRunningItem(e meeting.Event) {
 	if !slices.Contains(h.sittingNumbers, sitting) {
 		h.sittingNumbers, h.openedAtBySitting[sitting] = append(h.sittingNumbers, sitting), e.At
 	}
+	if s := b.sittings[sitting-1]; s.firstItemAt.IsZero() {
+		s.firstItemAt = e.At
+	}
 	h.reporter = b.state.ItemDetails(id).Reporter
 	// A conclusion stays with its chair after a hand-over, unless the new chair continues the item.
 	if set, _ := e.Body.(meeting.ItemStateSet); len(b.state.Contents[id].Conclusions) == 0 || e.Item == id || set.ID == id {

@@ -102,6 +102,9 @@ type Attendee struct {
 	meeting.Attendance
 	// Late is true if Arrived is after both the opening and the time in the invitation. Guests are never late.
 	Late bool
+	// MissedFirstItem is true for a member who arrived in a later minute than the sitting's first item started. If the
+	// sitting opened early, the member need not be Late.
+	MissedFirstItem bool
 
 	// Unrecorded is true for a person who did not attend, was not marked absent and did not decline the invitation.
 	Unrecorded bool

@@ -14,6 +14,7 @@ type sittingHistory struct {
 	ended          bool
 	pausedAt       time.Time // zero unless a break is in progress
 	breaks         time.Duration
+	firstItemAt    time.Time // zero until an item has started
 	// stateWithLatestReplies is a state of the meeting from after the sitting, if there is one. The reasons for
 	// absence in its invitation replies also apply to this sitting.
 	stateWithLatestReplies meeting.State
@@ -130,6 +131,7 @@ func (h *sittingHistory) attendee(p Person, attended meeting.Attendance) Attende
 	}
 	_, wasInvited := h.atStart.People[p.Person]
 	a.Late = wasInvited && !p.IsGuest() && attendance.IsLate(a.Arrived, h.atStart.ArrivalDeadline())
+	a.MissedFirstItem = wasInvited && a.Member && attendance.IsLate(a.Arrived, h.firstItemAt)
 	if a.Attended {
 		return a
 	}

@@ -116,7 +116,7 @@ func (s MeetingData) attendanceNotes(a record.Attendee) (notes []string) {
 	add(a.Unrecorded && !a.SpokeWithoutCheckIn, "không điểm danh")
 	add(a.SpokeWithoutCheckIn, "có phát biểu nhưng không được điểm danh có mặt")
 	add(a.NamedStandIn.Name != "", "cử người dự thay: "+withPosition(a.NamedStandIn.Name, a.NamedStandIn.Position))
-	add(a.Late || s.arrivedAfterAVote(a), "đến lúc "+s.formatTime(a.Arrived))
+	add(a.Late || a.MissedFirstItem || s.arrivedAfterAVote(a), "đến lúc "+s.formatTime(a.Arrived))
 	add(a.ByPhone, phoneNote(a))
 	for _, away := range a.Away {
 		add(away.To.IsZero(), "vắng một lúc từ "+s.formatTime(away.From))

@@ -118,4 +118,4 @@ func (s MeetingData) formatEnd(from, to time.Time) string {
 }
 
 // plainDeputy matches a position that only repeats the form of address "đại biểu".
-var plainDeputy = regexp.MustCompile(`(?i)^đại biểu( (hđnd|hội đồng nhân dân)( xã| phường)?)?$`)
+var plainDeputy = regexp.MustCompile(`(?i)^đại biểu( (hđnd|hội đồng nhân dân)( (xã|phường)( [^,]+)?)?)?$`)

@@ -165,3 +165,11 @@ func TestMinutesNameWhoMissedAVoteAfterAnEarlyOpening(t *testing.T) {
 	s.at(24, 7, 55).checkIn("m7")
 	wantInDocument(t, s.documentTextsByKind()["minutes"], true, "đến lúc 07 giờ 55")
 }
+
+func TestMinutesNameWhoArrivedDuringAnItemAfterAnEarlyOpening(t *testing.T) {
+	s := newCommune(t)
+	s.at(24, 7, 45).checkIn(sevenMembers[:6]...)
+	s.mustExecute(chairman, meeting.OpenSitting{}, setItem("fee", meeting.Running))
+	s.at(24, 7, 55).checkIn("m7")
+	wantInDocument(t, s.documentTextsByKind()["minutes"], true, "đến lúc 07 giờ 55")
+}
