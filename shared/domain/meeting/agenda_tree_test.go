@@ -312,3 +312,23 @@ func TestRestrictedHeadingHasNoNotice(t *testing.T) {
 		}
 	}
 }
+
+func TestBareHeadingNeedNotBeStartedAndHasNoMinutes(t *testing.T) { // [C13]
+	w := newDraftMeeting(t)
+	w.mustDo(t, secretary, meeting.AddItem{ID: "group", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Công tác cán bộ"},
+		Restricted: true, Audience: []meeting.PersonID{chair}})
+	w.mustDo(t, secretary, meeting.AddItem{ID: "sub", Parent: "group", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Bổ nhiệm"}})
+	w.mustDo(t, secretary, meeting.Publish{})
+	w.mustDo(t, chair, meeting.OpenSitting{})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "sub", To: meeting.Running})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "sub", To: meeting.Done})
+	hasMinutes := func() bool {
+		return slices.Contains(w.state.OfficialRefs(), meeting.OfficialRef{Type: official.Minutes, Item: "group"})
+	}
+	if got := w.state.Items["group"].State; got != meeting.Done || hasMinutes() {
+		t.Errorf("the heading is %s; has minutes: %t", got, hasMinutes())
+	}
+	if w.mustDo(t, chair, meeting.SetItemState{Item: "group", To: meeting.Running}); !hasMinutes() {
+		t.Error("a heading that is discussed has no minutes")
+	}
+}

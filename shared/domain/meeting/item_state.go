@@ -191,6 +191,9 @@ func (d *decision) startItem(c SetItemState) error {
 			return newRefusal(Invalid, "previous")
 		}
 	}
+	if p := d.state.Items[c.Item].Parent; d.state.Items[p].State == Waiting && d.state.IsBareHeading(p) {
+		d.emit("", ItemStateSet{p, Suspended}) // so that it ends with its last sub-item
+	}
 	d.emit("", ItemStateSet{c.Item, Running})
 	content, known := d.state.Contents[c.Item]
 	if !d.state.MaySeeItem(content.Presenter, c.Item) || d.state.IsProjector(content.Presenter) || d.state.isPresenterFormerChair(content) ||
@@ -206,6 +209,12 @@ func (d *decision) startItem(c SetItemState) error {
 		d.presentLatestVersion(c.Item, content.Shown.Document)
 	}
 	return nil
+}
+
+// IsBareHeading reports whether an item only groups its sub-items: it has no reporter, document, vote or conclusion. The
+// meeting need not start such an item.
+func (s State) IsBareHeading(id ItemID) bool {
+	return s.ItemDetails(id).Reporter == "" && len(s.Contents[id].Documents) == 0 && s.isHeading(id)
 }
 
 // finishParentItem marks a suspended parent item as done when its last sub-item ends and the meeting continues with

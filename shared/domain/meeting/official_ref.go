@@ -71,8 +71,8 @@ func (s State) RecordedOfficialRefs() (out []OfficialRef) {
 }
 
 // OfficialRefs lists the documents that the meeting has or can have, in the order of official.AllKinds and then of the
-// agenda. Each restricted item has its own minutes and, unless it is only a heading, its own notice. Once the meeting is closed and no vote can change, each
-// decided matter has a resolution, and each announced vote a protocol.
+// agenda. A restricted item has its own minutes and notice, except for a heading that has nothing to record. Once the meeting
+// is closed and no vote can change, each decided matter has a resolution, and each announced vote a protocol.
 func (s State) OfficialRefs() []OfficialRef {
 	out := []OfficialRef{{Type: official.Minutes}, {Type: official.Notice}, {Type: official.AttendanceList}, {Type: official.Invitation}}
 	if s.Purpose == ForOpinions {
@@ -80,7 +80,9 @@ func (s State) OfficialRefs() []OfficialRef {
 	}
 	for _, id := range s.Agenda {
 		if s.Purpose == ForMeeting && s.Items[id].Restricted {
-			out = append(out, OfficialRef{Type: official.Minutes, Item: id})
+			if minutes := (OfficialRef{Type: official.Minutes, Item: id}); !s.isUnusedHeading(id) || len(s.OfficialDocument(minutes).Versions) > 0 {
+				out = append(out, minutes)
+			}
 			if notice := (OfficialRef{Type: official.Notice, Item: id}); !s.isHeading(id) || len(s.OfficialDocument(notice).Versions) > 0 {
 				out = append(out, notice)
 			}
@@ -102,6 +104,11 @@ func (s State) OfficialRefs() []OfficialRef {
 // isHeading reports whether an item only groups its sub-items, so that a notice would have nothing to say about it.
 func (s State) isHeading(id ItemID) bool {
 	return len(s.Contents[id].Conclusions)+len(s.Contents[id].Votes) == 0 && len(s.SubItems(id)) > 0
+}
+
+// isUnusedHeading reports whether an item is a bare heading that has never run and has no notes.
+func (s State) isUnusedHeading(id ItemID) bool {
+	return s.Current != id && s.Items[id].TimeSpent == 0 && len(s.Secretariat[id].Notes) == 0 && s.IsBareHeading(id)
 }
 
 func (s State) officialRefsOfVotes(item ItemID) (out []OfficialRef) {

@@ -154,6 +154,9 @@ func (c MeetingContext) buildItemRowWithNumber(id meeting.ItemID, number string)
 	if row.Title == "" {
 		row.TitleTranslationKey = restrictedMessageKey
 	}
+	if i.State == meeting.Suspended && c.State.Items[c.State.Current].Parent == id { // it continues in a sub-item
+		row.StateTranslationKey = messageKeyByItemState[meeting.Running]
+	}
 	row.ExceedsPlannedTime = row.PlannedTime > 0 && row.UsedTime > row.PlannedTime
 	row.AddedAfterInvitation, row.NotYetSeenByUser = !i.AddedAt.IsZero(), i.AddedAt.After(c.lastViewedAt()) && !c.lastViewedAt().IsZero()
 	content := c.State.Contents[id]

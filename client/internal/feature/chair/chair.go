@@ -129,13 +129,14 @@ func (c meetingContext) nextAgendaStep() Step {
 
 // itemAfter returns the next agenda item to discuss after the given item. If the given ID is "", the search starts at
 // the beginning of the agenda. At the end of the agenda, the search continues with earlier items that were skipped. A
-// parent item is not returned if the given item is its last unfinished sub-item.
+// parent item is not returned if the given item is its last unfinished sub-item. A bare heading gives way to its sub-items.
 func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 	open := func(id meeting.ItemID) bool {
 		st := c.State.Items[id].State
 		goesOnInSubItem := after == "" && c.hasOpenSubItem(id, "") &&
 			slices.ContainsFunc(c.State.SubItems(id), func(x meeting.ItemID) bool { return c.State.Items[x].State != meeting.Waiting })
-		return id != after && (st == meeting.Waiting || st == meeting.Suspended && !goesOnInSubItem && !c.parentEndsWithSubItem(id, after))
+		isSkipped := st == meeting.Waiting && c.State.IsBareHeading(id) && c.hasOpenSubItem(id, "")
+		return id != after && !isSkipped && (st == meeting.Waiting || st == meeting.Suspended && !goesOnInSubItem && !c.parentEndsWithSubItem(id, after))
 	}
 	at := slices.Index(c.State.Agenda, after)
 	for _, id := range slices.Concat(c.State.Agenda[at+1:], c.State.Agenda[:at+1]) {

@@ -218,6 +218,19 @@ func TestNextSittingGoesOnInTheSubItem(t *testing.T) {
 	}
 }
 
+func TestNextStepSkipsABareHeading(t *testing.T) {
+	for pages, want := range map[int]meeting.ItemID{0: "3-1", 2: "3"} {
+		m := agendatest.New(t)
+		m.AddItem("3", pages)
+		m.MustExecute("van", meeting.AddItem{ID: "3-1", Parent: "3", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Tờ trình"}})
+		m.MustExecute("van", meeting.Publish{})
+		m.MustExecute("tuong", meeting.OpenSitting{})
+		if next := consoleView(m.View("tuong"), "m", m.Now).NextStep; next.Item != want {
+			t.Errorf("with %d pages in the parent: %+v", pages, next)
+		}
+	}
+}
+
 func TestProjectorAndNextStepFollowTheLatestOfTwoQuestions(t *testing.T) {
 	m := agendatest.NewSitting(t, agendatest.Size{People: 4, Items: 1})
 	item := agendatest.Item(0)

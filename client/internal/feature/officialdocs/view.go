@@ -290,7 +290,9 @@ func openConclusions(c agenda.MeetingContext, ref meeting.OfficialRef) (out []ag
 	for _, id := range c.State.ItemsConcludedIn(ref) {
 		row := c.BuildItemRow(id)
 		isDecided := slices.ContainsFunc(row.Votes, func(v agenda.ItemVote) bool { return v.ResultAnnounced })
-		if row.Conclusion.ApprovedAt.IsZero() && (row.Conclusion.Text != "" || row.State == meeting.Done && row.Kind != meeting.ItemOther && !isDecided) {
+		_, parentRevision := c.State.Contents[row.Parent].Conclusion() // it covers the sub-items
+		needsOne := row.State == meeting.Done && row.Kind != meeting.ItemOther && !isDecided && parentRevision == 0 && !c.State.IsBareHeading(id)
+		if row.Conclusion.ApprovedAt.IsZero() && (row.Conclusion.Text != "" || needsOne) {
 			out = append(out, agenda.ItemRow{ID: id, Number: row.Number, Title: row.Title, Conclusion: row.Conclusion})
 		}
 	}
