@@ -58,7 +58,7 @@ type AgendaItem struct {
 	// TimeSpent is the total running time.
 	TimeSpent    time.Duration `json:"time_spent,omitempty"`
 	RunningSince time.Time     `json:"running_since,omitzero"`
-	// SuspendedAt is when the item was suspended. It is zero in every other state.
+	// SuspendedAt is when the item was last suspended, or zero.
 	SuspendedAt time.Time `json:"suspended_at,omitzero"`
 	// AddedAt is when the item was added, if that was after publication.
 	AddedAt time.Time `json:"added_at,omitzero"`

@@ -243,8 +243,7 @@ func (s State) applyItemState(b ItemStateSet, at time.Time) State {
 	if !ok {
 		return s
 	}
-	i.State, i.SuspendedAt = b.State, time.Time{}
-	if b.State == Suspended {
+	if i.State = b.State; b.State == Suspended {
 		i.SuspendedAt = at
 	}
 	s = s.withItem(i)

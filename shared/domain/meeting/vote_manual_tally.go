@@ -63,7 +63,7 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 		}
 	}
 	v = d.updateVoteRule(c.Item, v)
-	roll := d.state.withAttendanceAtSuspension(c.Item).rollOfThosePresent(c.Item, v)
+	roll := d.state.withAttendanceAtSuspension(c.Item, v).rollOfThosePresent(c.Item, v)
 	countsLeavers := max(c.Tally.Cast, c.Tally.Issued) > roll.CountVotersPresent() // only the ballots show that they took part
 	if countsLeavers {
 		roll = d.state.RollForManualTally(c.Item, v)
@@ -78,8 +78,8 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	if sealed := d.state.Sealed[c.Item].Votes[c.Vote]; again && sealed.Counted && sealed.Result.Equal(result) && slices.Equal(v.Roll.Absent, roll.Absent) {
 		return nil
 	}
-	sincePosed := countsLeavers || d.state.Items[c.Item].State == Suspended
-	d.emit(c.Item, VoteOpened{Vote: c.Vote, Roll: roll, About: d.resolveDocumentVersion(c.Item, v.Plan.About), SincePosed: sincePosed && !v.Posed.IsZero()})
+	sincePosed := countsLeavers || d.state.wasSuspendedSincePosed(c.Item, v)
+	d.emit(c.Item, VoteOpened{Vote: c.Vote, Roll: roll, About: d.resolveDocumentVersion(c.Item, v.Plan.About), SincePosed: sincePosed})
 	d.emit(c.Item, VoteClosed{c.Vote, ClosedByManualTally})
 	v.Roll = roll
 	d.emitVoteResult(c.Item, v, VoteCounted{Vote: c.Vote, Result: result})
@@ -146,7 +146,7 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 // RollForManualTally returns the widest roll against which counts are checked if they are entered or corrected now. The first
 // entry fixes the base, and the announcement fixes who was present.
 func (s State) RollForManualTally(item ItemID, v Voting) poll.VoterRoll {
-	leavers, before := s.leftDuringPaperVote(v), s.withAttendanceAtSuspension(item)
+	leavers, before := s.leftDuringPaperVote(v), s.withAttendanceAtSuspension(item, v)
 	for who := range s.Attendance {
 		if before.IsPresent(who) && !s.IsPresent(who) {
 			leavers = append(leavers, who)
@@ -156,14 +156,23 @@ func (s State) RollForManualTally(item ItemID, v Voting) poll.VoterRoll {
 	return s.rollOfThosePresent(item, v)
 }
 
-// withAttendanceAtSuspension returns the state without the arrivals and departures since an item was suspended. A vote
-// that is counted during another item was held before them.
-func (s State) withAttendanceAtSuspension(item ItemID) State {
-	since := s.Items[item].SuspendedAt
-	if since.IsZero() {
+// wasSuspendedSincePosed reports whether a manual vote was put in this sitting, and its item was suspended afterwards. The
+// vote was then held before the suspension, even if its counts are entered later.
+func (s State) wasSuspendedSincePosed(item ItemID, v Voting) bool {
+	return v.Plan.Manual && s.wasPosedInThisSitting(v) && s.Items[item].SuspendedAt.After(v.Posed)
+}
+
+func (s State) wasPosedInThisSitting(v Voting) bool {
+	return len(s.Sittings) > 0 && s.Sittings[len(s.Sittings)-1].includes(v.Posed)
+}
+
+// withAttendanceAtSuspension returns the state without the arrivals and departures since the item was suspended, if
+// wasSuspendedSincePosed.
+func (s State) withAttendanceAtSuspension(item ItemID, v Voting) State {
+	if !s.wasSuspendedSincePosed(item, v) {
 		return s
 	}
-	register := attendance.Register{}
+	register, since := attendance.Register{}, s.Items[item].SuspendedAt
 	for who, entries := range s.Attendance {
 		register[who] = slices.DeleteFunc(slices.Clone(entries), func(e attendance.PresenceChange) bool {
 			return e.At.After(since) && (e.As == attendance.Present || e.As == attendance.Left)
@@ -186,7 +195,7 @@ func (s State) rollOfThosePresent(item ItemID, v Voting) poll.VoterRoll {
 // leftDuringPaperVote returns who has left since a secret vote's question was displayed in this sitting. Their ballots may
 // be in the box.
 func (s State) leftDuringPaperVote(v Voting) (out []PersonID) {
-	if v.Plan.Poll.Mode != poll.Secret || len(s.Sittings) == 0 || !s.Sittings[len(s.Sittings)-1].includes(v.Posed) {
+	if v.Plan.Poll.Mode != poll.Secret || !s.wasPosedInThisSitting(v) {
 		return nil
 	}
 	for who, entries := range s.Attendance {

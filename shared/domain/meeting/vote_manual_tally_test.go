@@ -180,6 +180,7 @@ func TestCountsEnteredDuringAnotherItemKeepTheVotersOfThatTime(t *testing.T) {
 		plan := w.voteByID(id).Plan
 		plan.Manual = true
 		w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: id, Plan: plan})
+		w.mustDo(t, secretary, meeting.AppointTellers{Item: "alpha", Vote: id, People: []meeting.PersonID{member}})
 		for _, c := range []meeting.Command{
 			meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Absent},
 			meeting.PoseVote{Item: "alpha", Vote: id},
@@ -187,6 +188,8 @@ func TestCountsEnteredDuringAnotherItemKeepTheVotersOfThatTime(t *testing.T) {
 			meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Left},
 			meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Present},
 			meeting.EnterManualTally{Item: "alpha", Vote: id, Tally: poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}},
+			meeting.SetItemState{Item: "alpha", To: meeting.Running},
+			meeting.EnterManualTally{Item: "alpha", Vote: id, Tally: poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: -1}},
 		} {
 			w.now = w.now.Add(time.Minute)
 			w.mustDo(t, secondSecretary, c)

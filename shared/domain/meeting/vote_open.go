@@ -97,7 +97,8 @@ func (d *decision) checkVoteCanOpen(item ItemID, v Voting) error {
 		return newRefusal(InUse, "vote")
 	}
 	attends := func(who PersonID) bool { // a teller may leave between the count and its entry
-		return d.state.IsPresent(who) || v.Plan.Manual && slices.Contains(d.state.leftDuringPaperVote(v), who)
+		return d.state.IsPresent(who) || v.Plan.Manual && slices.Contains(d.state.leftDuringPaperVote(v), who) ||
+			d.state.withAttendanceAtSuspension(item, v).IsPresent(who)
 	}
 	return cmp.Or(d.state.Contents[item].CheckMatter(v), d.checkFileCanBeAdopted(item, v), d.checkVoteFitsBody(item, v.Plan),
 		d.state.checkTellers(item, v.Plan, v.Tellers, attends))

@@ -129,14 +129,13 @@ func (c meetingContext) nextAgendaStep() Step {
 
 // itemAfter returns the next agenda item to discuss after the given item. If the given ID is "", the search starts at
 // the beginning of the agenda. At the end of the agenda, the search continues with earlier items that were skipped. A
-// parent item is not returned if the given item is its last unfinished sub-item. A bare heading gives way to its sub-items.
+// parent item is not returned if the given item is its last unfinished sub-item. A skipped heading is never returned.
 func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 	open := func(id meeting.ItemID) bool {
 		st := c.State.Items[id].State
 		goesOnInSubItem := after == "" && c.hasOpenSubItem(id, "") &&
 			slices.ContainsFunc(c.State.SubItems(id), func(x meeting.ItemID) bool { return c.State.Items[x].State != meeting.Waiting })
-		isSkipped := st == meeting.Waiting && c.State.IsBareHeading(id) && c.hasOpenSubItem(id, "")
-		return id != after && !isSkipped && (st == meeting.Waiting || st == meeting.Suspended && !goesOnInSubItem && !c.parentEndsWithSubItem(id, after))
+		return id != after && !c.isSkippedHeading(id) && (st == meeting.Waiting || st == meeting.Suspended && !goesOnInSubItem && !c.parentEndsWithSubItem(id, after))
 	}
 	at := slices.Index(c.State.Agenda, after)
 	for _, id := range slices.Concat(c.State.Agenda[at+1:], c.State.Agenda[:at+1]) {
@@ -145,6 +144,13 @@ func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 		}
 	}
 	return ""
+}
+
+// isSkippedHeading reports whether the next step goes directly to an item's sub-items. The user must be able to read the
+// item, because otherwise its documents and reporter are unknown here.
+func (c meetingContext) isSkippedHeading(id meeting.ItemID) bool {
+	s := c.State
+	return s.MaySeeItem(c.Me, id) && s.IsBareHeading(id) && s.Scripts[id] == "" && len(s.GuestsOf(id)) == 0 && c.hasOpenSubItem(id, "")
 }
 
 // parentEndsWithSubItem reports whether ending one sub-item would also finish its parent. id is the parent's ID and

@@ -228,6 +228,13 @@ func TestNextStepSkipsABareHeading(t *testing.T) {
 		if next := consoleView(m.View("tuong"), "m", m.Now).NextStep; next.Item != want {
 			t.Errorf("with %d pages in the parent: %+v", pages, next)
 		}
+		m.AddItem("4", 0)
+		for _, id := range []meeting.ItemID{"3-1", "4"} {
+			m.MustExecute("tuong", meeting.SetItemState{Item: id, To: meeting.Running, Previous: meeting.Suspended})
+		}
+		if next := consoleView(m.View("tuong"), "m", m.Now).NextStep; next.Item != want {
+			t.Errorf("with %d pages in the parent, after another item: %+v", pages, next)
+		}
 	}
 }
 

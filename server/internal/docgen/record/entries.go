@@ -115,7 +115,9 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 		}
 	}
 	for _, who := range v.Roll.Absent {
-		if c := corrections[who]; attended[who] && c.at.After(v.Closed) && c.wasInRoom(v.Closed) && slices.Contains(v.Roll.Voters, who) {
+		c := corrections[who]
+		couldVote := c.wasInRoom(v.Closed) && (v.Cause != meeting.ClosedByManualTally || c.wasInRoom(v.Opened)) // counts may be entered much later
+		if attended[who] && c.at.After(v.Closed) && couldVote && slices.Contains(v.Roll.Voters, who) {
 			out.FoundPresent = append(out.FoundPresent, people[who])
 		}
 	}
