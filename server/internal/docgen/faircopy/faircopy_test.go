@@ -87,3 +87,11 @@ func TestQuotedDotsAreNoBlank(t *testing.T) { // [O15]
 		}
 	}
 }
+
+func TestBlockWithoutSpaceToSignIsNotPrintedTwice(t *testing.T) { // [O16]
+	form := Form{Right: decree30.Signature{Lines: []string{"CHỦ TỊCH"}, Name: "Lê Minh"}}
+	overlays, anchors, err := Read([]Page{twoColumnPage("Đồng ý./.", "Nơi nhận:|CHỦ TỊCH", "- Như trên;", "- Lưu: VT.|Lê Minh")}, form).Complete(nil)
+	if err != nil || len(overlays[0].Covers) != 1 || len(overlays[0].Texts) != 1 || anchors.Chair.Height < signatureSpace {
+		t.Errorf("want only the name moved down: %+v, %+v, %v", overlays, anchors.Chair, err)
+	}
+}

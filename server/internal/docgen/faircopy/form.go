@@ -170,6 +170,7 @@ func (t *Text) findBlocks() {
 		b, ok := blockAt(cells[i:])
 		top, hasRecipients := recipientsTop[c[0].page]
 		isBesideRecipients := hasRecipients && offCenter > 0 && math.Abs(c[0].top-top) < signatureSpace/2
+		ok = ok || b.names(t.form.Right) && b.states(t.form.Right) || b.names(t.form.Left) && b.states(t.form.Left) // however little space it has
 		isExpected := b.names(t.form.Right) || b.states(t.form.Right) || b.names(t.form.Left) || b.states(t.form.Left)
 		if ok && (isExpected || isBesideRecipients || authorityLine.MatchString(c.String()) || offCenter > 0 && personName.MatchString(b.name.String())) {
 			t.blocks = append(t.blocks, b)
