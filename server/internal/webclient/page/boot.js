@@ -257,7 +257,7 @@
       if (!document.querySelector("body > canvas")) return;
       mark("canvas");
       observer.disconnect();
-      requestAnimationFrame(function () { requestAnimationFrame(function () { setTimeout(start.whenUncovered, 120, hideBootScreen); }); });
+      requestAnimationFrame(function () { requestAnimationFrame(function () { setTimeout(start.whenUncovered, 120, start.reveal.bind(null, hideBootScreen)); }); });
     });
     observer.observe(document.body, { childList: true });
   }

@@ -5,6 +5,7 @@
   var config = document.body.dataset, host = document.getElementById("start"), query = new URLSearchParams(location.search);
   var pollMillis = 1500, requestTimeoutMillis = 20000;
   var maxCoverMillis = 15000; // from the client's first frame
+  var reactionMillis = 700; // a tap this soon after the client appears was aimed at the HTML list of names
   var maxPicturePixels = 2.6e6; // of the last page's picture: a Full HD phone's screen. Encoding more would delay a reload.
   // Keys in localStorage.
   var deviceKey = "phonghop-device", signInKey = "phonghop-start-sign-in", signedOutKey = "phonghop-signed-out", lastPageKey = "phonghop-last-page";
@@ -362,6 +363,14 @@
     if (then) then();
   }
 
+  // reveal shows the client, and calls then when it may get input. The client's names are in other places than the HTML
+  // page's, so the invisible HTML list takes the taps that were already under way.
+  function reveal(then) {
+    if (isClosed || !root || !root.getElementById("names")) return then();
+    host.classList.add("invisible");
+    setTimeout(then, reactionMillis);
+  }
+
   function stopRequests() {
     if (request) request.abort();
     request = null;
@@ -437,7 +446,7 @@
   }
 
   window.phonghopStart = {
-    showPages: showPages, showLastPage: showLastPage, whenReady: whenReady, whenUncovered: whenUncovered, close: close,
+    showPages: showPages, showLastPage: showLastPage, whenReady: whenReady, whenUncovered: whenUncovered, reveal: reveal, close: close,
 
     device: device, isCovered: isCovered, uncover: uncover,
     place: function () { return JSON.stringify(place()); },
