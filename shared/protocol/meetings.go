@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"time"
 
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 )
 
@@ -123,6 +124,8 @@ type (
 		HostUnit org.UnitID `json:"host_unit,omitempty"`
 		// IsUnitDraft is meeting.State.IsUnitDraft. The creator chose the roles of such a meeting, so they grant nothing.
 		IsUnitDraft bool `json:"is_unit_draft,omitempty"`
+		// FormOfAddress is that of the meeting's description.
+		FormOfAddress meeting.FormOfAddress `json:"form_of_address,omitempty"`
 		// WasMoved means that the time or the place has changed since publication.
 		WasMoved bool `json:"was_moved,omitempty"`
 		// IsPostponed means that the published meeting has lost its date, and has no new one yet ([C39]).

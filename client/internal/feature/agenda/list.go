@@ -126,7 +126,8 @@ func meetingIDToAutoOpen(v MeetingsView) string {
 func NewMeetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
 	row := MeetingRow{ID: m.ID, Title: m.Title, Kind: m.Kind, Place: m.Place, Phase: meeting.Phase(m.Phase),
 		PhaseKey: MessageKeyByPhase[meeting.Phase(m.Phase)], Starts: m.Starts, Ends: m.Ends, ItemCount: m.Items, Body: m.Body, HostUnit: m.HostUnit,
-		StartsToday: sameDay(m.Starts, now), StaleSitting: IsSittingLeftOpen(m, now), IsUnitDraft: m.IsUnitDraft, WasMoved: m.WasMoved}
+		StartsToday: sameDay(m.Starts, now), StaleSitting: IsSittingLeftOpen(m, now), IsUnitDraft: m.IsUnitDraft, WasMoved: m.WasMoved,
+		FormOfAddress: m.FormOfAddress}
 	if m.IsPostponed {
 		row.PhaseKey = postponedMessageKey
 	}

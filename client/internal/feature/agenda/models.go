@@ -37,17 +37,18 @@ type Status struct {
 
 // MeetingRow is one row of the meeting list.
 type MeetingRow struct {
-	ID           string
-	Title        string
-	Kind         string
-	Place        string
-	Phase        meeting.Phase
-	PhaseKey     string
-	Starts, Ends time.Time // zero if not scheduled
-	ItemCount    int
-	Roles        []meeting.Role
-	IsUnitDraft  bool // see meeting.State
-	WasMoved     bool // its time or place has changed since publication
+	ID            string
+	Title         string
+	Kind          string
+	Place         string
+	Phase         meeting.Phase
+	PhaseKey      string
+	Starts, Ends  time.Time // zero if not scheduled
+	ItemCount     int
+	Roles         []meeting.Role
+	IsUnitDraft   bool // see meeting.State
+	WasMoved      bool // its time or place has changed since publication
+	FormOfAddress meeting.FormOfAddress
 	// PendingOpinions lists the written opinions that the user has yet to give. It is known only for subscribed
 	// meetings.
 	PendingOpinions []ItemVote

@@ -110,7 +110,7 @@ func (v *Page) buildHeader() fyne.CanvasObject {
 
 var greetingKeys = map[roster.Honorific]string{roster.Sir: "home.greeting_sir", roster.Madam: "home.greeting_madam"}
 
-// greeting uses the form of address of the next meeting, or else the user's role in the last one. A guest, and a person
+// greeting uses the form of address of the next meeting, or else of the last one. A guest, and a person
 // without meetings, gets their recorded honorific or none.
 func (v *Page) greeting() string {
 	me, m := v.data.Meetings.Me, v.data.Next
@@ -118,12 +118,12 @@ func (v *Page) greeting() string {
 		m.MeetingRow = past[0]
 	}
 	switch {
-	case m.ID == "", slices.Contains(m.Roles, meeting.Guest), m.FormOfAddress == meeting.SirMadam:
-		return i18n.T(cmp.Or(greetingKeys[me.Honorific], "home.greeting"), me.Name)
-	case m.FormOfAddress == meeting.Deputy:
+	case m.FormOfAddress == meeting.Deputy && m.IsMember: // a council's staff are not deputies
 		return i18n.T("home.greeting_deputy", me.Name)
+	case m.ID != "" && cmp.Or(m.FormOfAddress, meeting.Comrade) == meeting.Comrade && !slices.Contains(m.Roles, meeting.Guest):
+		return i18n.T("home.greeting_comrade", me.Name)
 	}
-	return i18n.T("home.greeting_comrade", me.Name)
+	return i18n.T(cmp.Or(greetingKeys[me.Honorific], "home.greeting"), me.Name)
 }
 
 // section returns rows below a heading, or nil if there are none.

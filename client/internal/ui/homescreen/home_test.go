@@ -115,6 +115,12 @@ func TestOnlyAMemberOfACouncilIsGreetedAsADeputy(t *testing.T) {
 }
 
 func TestGreeting(t *testing.T) {
+	council := screentest.SignedInFake()
+	last := agenda.MeetingRow{ID: "past", Title: "Kỳ họp thứ tư", Phase: meeting.Closed, FormOfAddress: meeting.Deputy}
+	council.MeetingsView = agenda.MeetingsView{Me: council.MeetingsView.Me, Past: []agenda.MeetingRow{last}}
+	if screentest.New(t, council, screentest.VietnameseOptions(1), screentest.TabletSize).ShowsText("đồng chí") {
+		t.Error("after a council's session, the user is greeted as a comrade")
+	}
 	for role, want := range map[meeting.Role]string{meeting.Chair: "Kính chào đồng chí Đặng", meeting.Guest: "Kính chào bà Đặng"} {
 		f := screentest.SignedInFake()
 		f.MeetingsView.Me.Honorific, f.MeetingsView.Running[0].Roles = roster.Madam, []meeting.Role{role}

@@ -22,7 +22,7 @@ const maxCovers = 3
 // nextMeeting is the model of the meeting at the top of the home screen. Only MeetingRow is set until the meeting is loaded.
 type nextMeeting struct {
 	agenda.MeetingRow
-	FormOfAddress                         meeting.FormOfAddress
+	IsMember                              bool
 	CurrentNumber                         string // of the item being discussed, or ""
 	VoteCount, DocumentCount, OpenedCount int
 	Covers                                []agenda.DocumentRow
@@ -35,7 +35,7 @@ func (a *Area) loadNextMeeting(row agenda.MeetingRow, priority []agenda.ReadingL
 	if row.ID == "" || !row.IsInCurrentRoom() || !m.Exists {
 		return out
 	}
-	out.FormOfAddress, out.ItemCount = formOfAddressForUser(m), 0
+	out.FormOfAddress, out.IsMember, out.ItemCount = m.FormOfAddress, m.Me.Member, 0
 	var documents []agenda.DocumentRow
 	isRestricted := map[meeting.ItemID]bool{}
 	for _, i := range m.Items {
@@ -166,12 +166,4 @@ func formatStart(starts, today time.Time) string {
 		return i18n.T("home.tomorrow", datefmt.Time(starts))
 	}
 	return display.FormatSchedule(starts, time.Time{})
-}
-
-// formOfAddressForUser returns the meeting's form of address, except that a council's staff are not deputies.
-func formOfAddressForUser(m agenda.MeetingView) meeting.FormOfAddress {
-	if m.FormOfAddress == meeting.Deputy && !m.Me.Member {
-		return meeting.SirMadam
-	}
-	return m.FormOfAddress
 }

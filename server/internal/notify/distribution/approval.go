@@ -37,8 +37,8 @@ func (s Service) officialRequests(state meeting.State, room roster.State, now ti
 			requestID: requestID{Topic: requestTopic(step, ref), Occasion: previous.At.UnixMilli()},
 			people:    people, expires: previous.At.Add(deliveryPeriod),
 			subject: s.subject("Trình "+verb+" "+name, state),
-			text: name + " đang chờ đồng chí " + verb + ".\n" + s.titleLine(state) +
-				"\nKính đề nghị đồng chí xem xét, " + verb + " văn bản trong ứng dụng Phòng họp không giấy.",
+			text: name + " đang chờ " + formOfAddress(state) + verb + ".\n" + s.titleLine(state) +
+				"\nKính đề nghị " + formOfAddress(state) + "xem xét, " + verb + " văn bản trong ứng dụng Phòng họp không giấy.",
 		}, s.commentRequest(state, v, now))
 	}
 	return out
@@ -54,9 +54,9 @@ func (s Service) commentRequest(state meeting.State, v meeting.OfficialVersion, 
 		}),
 		expires: v.CommentsUntil,
 		subject: s.subject("Lấy ý kiến dự thảo "+name, state),
-		text: "Dự thảo " + name + " đang chờ đồng chí góp ý.\n" + s.titleLine(state) +
+		text: "Dự thảo " + name + " đang chờ " + formOfAddress(state) + "góp ý.\n" + s.titleLine(state) +
 			"\nHạn góp ý: " + datefmt.LongTimeAndDate(v.CommentsUntil.In(workday.VietnamTimeZone)) +
-			".\nKính đề nghị đồng chí đọc và góp ý trong ứng dụng Phòng họp không giấy.",
+			".\nKính đề nghị " + formOfAddress(state) + "đọc và góp ý trong ứng dụng Phòng họp không giấy.",
 	}
 }
 

@@ -25,8 +25,8 @@ func (s Service) consultationRequests(state meeting.State, room roster.State, no
 			}
 		}
 		r.subject = s.subject("Trình duyệt phiếu lấy ý kiến", state)
-		r.text = "Dự thảo phiếu lấy ý kiến đang chờ đồng chí duyệt để gửi các thành viên.\n" + s.titleLine(state) +
-			"\nKính đề nghị đồng chí xem xét, duyệt trong ứng dụng Phòng họp không giấy."
+		r.text = "Dự thảo phiếu lấy ý kiến đang chờ " + formOfAddress(state) + "duyệt để gửi các thành viên.\n" + s.titleLine(state) +
+			"\nKính đề nghị " + formOfAddress(state) + "xem xét, duyệt trong ứng dụng Phòng họp không giấy."
 	case meeting.StageOpen:
 		occasion := lastOccasion(state, now)
 		r.Topic, r.Occasion, r.expires = "answer", occasion.UnixMilli(), state.Ends
@@ -38,8 +38,8 @@ func (s Service) consultationRequests(state meeting.State, room roster.State, no
 		if slices.ContainsFunc(state.ConsultationQuestions(), func(v meeting.Voting) bool { return v.Plan.CountsSilenceAsConsent() }) {
 			deadline += ". Theo quy chế, quá thời hạn mà không trả lời thì được coi là đồng ý"
 		}
-		r.text = "Phiếu lấy ý kiến đang chờ đồng chí trả lời.\n" + s.titleLine(state) + "\nHạn trả lời: " + deadline +
-			".\nKính đề nghị đồng chí nghiên cứu tài liệu và cho ý kiến trong ứng dụng Phòng họp không giấy."
+		r.text = "Phiếu lấy ý kiến đang chờ " + formOfAddress(state) + "trả lời.\n" + s.titleLine(state) + "\nHạn trả lời: " + deadline +
+			".\nKính đề nghị " + formOfAddress(state) + "nghiên cứu tài liệu và cho ý kiến trong ứng dụng Phòng họp không giấy."
 	default:
 		return nil
 	}

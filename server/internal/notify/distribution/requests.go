@@ -1,6 +1,7 @@
 package distribution
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
@@ -14,6 +15,8 @@ import (
 
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 )
 
@@ -26,6 +29,15 @@ type request struct {
 	people        []roster.PersonID
 	subject, text string
 	expires       time.Time
+	body          org.BodyID // whose name ends the e-mail; "" for the office's own
+}
+
+// formOfAddress returns "đồng chí " if the meeting uses that form. The other forms depend on the person, so it returns "".
+func formOfAddress(state meeting.State) string {
+	if cmp.Or(state.Address, meeting.Comrade) == meeting.Comrade {
+		return "đồng chí "
+	}
+	return ""
 }
 
 // requestID identifies a request. It is the metadata of the request's e-mails.
@@ -71,7 +83,7 @@ func (s Service) requestsOf(ctx context.Context, id string) ([]request, error) {
 	room, now := s.Registry.Roster().State(), s.Registry.Clock().Earliest() // so that a wrong clock sends no reminder
 	all := append(s.consultationRequests(state, room, now), s.officialRequests(state, room, now)...)
 	for i := range all {
-		all[i].RequestOf = id
+		all[i].RequestOf, all[i].body = id, state.Body
 	}
 	return slices.DeleteFunc(all, func(r request) bool { return len(r.people) == 0 || !now.Before(r.expires) }), nil
 }
@@ -134,7 +146,7 @@ func (s Service) requestEmails(ctx context.Context, r request) (out []mailqueue.
 		if p, address := room.People[who], contacts[who].Mail; address != "" && p.ID != "" && !room.Locked[who] && !s.hasExpired(p) {
 			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.FullPosition(), ", ")
 			out = append(out, mailqueue.Email{Person: who, To: mail.Address{Name: p.Name, Address: address}, Metadata: metadata,
-				Subject: r.subject, Text: greeting + "\n\n" + r.text + "\n\n" + room.Name})
+				Subject: r.subject, Text: greeting + "\n\n" + r.text + "\n\n" + cmp.Or(room.Org.IssuerName(r.body, ""), room.Name)})
 		}
 	}
 	return out, nil
