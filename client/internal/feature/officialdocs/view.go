@@ -132,8 +132,8 @@ type View struct {
 	Marks      []ink.Stroke
 	MarkedHash string
 
-	absentSpeakers, omittedAssignees, tiedQuestions, changedFigures []string // names and numbers, for Warnings
-	usesPaper                                                       bool     // tellers sign it, or another document of the meeting was signed on paper
+	absentSpeakers, omittedAssignees, skippedItems, tiedQuestions, changedFigures []string // names and numbers, for Warnings
+	usesPaper                                                                     bool     // tellers sign it, or another document of the meeting was signed on paper
 }
 
 // BuildRows returns the documents that the user prepares, approves, is asked to comment on, or may read, in the order
@@ -240,7 +240,7 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 		out.OpenConclusions, out.LacksQuorumAtOpening = openConclusions(c, ref), reachedQuorumLate(c.State, ref)
 	}
 	out.fillWarnings(c, v)
-	out.omittedAssignees = status.OmittedAssignees
+	out.omittedAssignees, out.skippedItems = status.OmittedAssignees, status.SkippedItems
 	if v.State != official.Draft && status.Document.Latest().File == v.File {
 		out.changedFigures = status.ChangedFigures
 	}

@@ -65,6 +65,7 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 	}
 	add("issuing.unsaved_help", withUnsavedText)
 	add("issuing.concluded_unopened", neverOpened)
+	add("issuing.skipped_items", v.skippedItems)
 	add("issuing.absent_speakers", v.absentSpeakers)
 	add("issuing.omitted_assignees", v.omittedAssignees)
 	add("issuing.changed_figures", v.changedFigures)

@@ -10,6 +10,7 @@ import (
 
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/faircopy"
+	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/document/pades"
 	"phonghop/server/internal/signing"
 	"phonghop/server/internal/web/httpx"
@@ -148,6 +149,9 @@ func (h *ReportHandler) addDraftFacts(r httpx.Request, o officialRequest, status
 	if status.HasTemplate = len(templates) > 0; err == nil && o.ref == (meeting.OfficialRef{Type: official.Notice}) {
 		status.OmittedAssignees, err = h.omittedAssignees(r.Context(), o)
 	}
+	if err == nil {
+		status.SkippedItems, err = h.skippedItems(r, o)
+	}
 	if _, _, isAdopted := o.state.AdoptedText(o.ref); err != nil || !isAdopted && o.document.Settings.Source.Hash == "" {
 		return err
 	}
@@ -159,6 +163,27 @@ func (h *ReportHandler) addDraftFacts(r httpx.Request, o officialRequest, status
 		}
 	}
 	return nil
+}
+
+// skippedItems returns the value of protocol.OfficialStatus.SkippedItems.
+func (h *ReportHandler) skippedItems(r httpx.Request, o officialRequest) (numbers []string, err error) {
+	wasBrief := func(id meeting.ItemID) bool {
+		item := o.state.Items[id]
+		return item.State == meeting.Done && item.TimeSpent < meeting.TimeToCorrectWrongAgendaItem
+	}
+	if o.ref.Type != official.Minutes && o.ref.Type != official.Notice || !slices.ContainsFunc(o.state.ItemsConcludedIn(o.ref), wasBrief) {
+		return nil, nil
+	}
+	draft, err := h.loadReport(r, o.ref)
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range o.state.ItemsConcludedIn(o.ref) {
+		if item, _ := draft.data.Meeting.Item(id); wasBrief(id) && item.Outcome == record.NotOpened && !o.state.IsBareHeading(id) {
+			numbers = append(numbers, item.Number)
+		}
+	}
+	return numbers, nil
 }
 
 // omittedAssignees returns the value of protocol.OfficialStatus.OmittedAssignees for a meeting's main notice.
