@@ -205,8 +205,6 @@ func (t *Table) runKeyAction(key fyne.KeyName) bool {
 		t.scrollToCursor()
 		below := fyne.NewPos(t.displayedCell(t.cursorRow, t.cursorColumn).x, t.RowTops(t.Size().Width)[t.cursorRow+1])
 		t.showMenu(fyne.CurrentApp().Driver().AbsolutePositionForObject(t).Add(below))
-	case key == fyne.KeyEscape && len(t.selected) > 0:
-		t.selectAll(false)
 	case key == fyne.KeyDelete && t.OnDelete != nil:
 		ids := t.Selection()
 		if len(ids) == 0 {

@@ -84,7 +84,8 @@ func ChipCell(text string, kind widget.ChipKind) Cell {
 // SetParentScroll, which pane.FormLayout calls, it builds only the rows near the viewport and keeps its header visible.
 //
 // The table is one tab stop. The arrow keys, Home, End, Page Up and Page Down move the cursor. Enter and F2 act on the
-// cell under the cursor, Space selects its row, Shift extends the selection, Ctrl+A selects all and Escape selects none.
+// cell under the cursor, Space selects its row, Shift extends the selection, and Ctrl+A selects all. Escape keeps
+// the selection, because in a picker the selection is the value that is saved.
 // F10 opens the context menu.
 type Table struct {
 	fynewidget.BaseWidget
