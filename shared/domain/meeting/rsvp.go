@@ -82,6 +82,9 @@ func (RSVPGiven) Kind() string { return "rsvp.given" }
 // Kind implements Body.
 func (InvitedReminded) Kind() string { return "rsvp.invited_reminded" }
 
+// GetsInvitation reports whether the invitation is sent to the participant. A stand-in gets it too, but does not reply.
+func (p Participant) GetsInvitation() bool { return p.ExpectsRSVP() || p.StandInFor != "" }
+
 // ExpectsRSVP reports whether the participant is expected to respond to the invitation. Everyone is, except
 // projectors, stand-ins, and secretaries who are neither members nor chairs.
 func (p Participant) ExpectsRSVP() bool {

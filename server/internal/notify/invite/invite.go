@@ -78,7 +78,7 @@ func (inv Invitation) isPostponedFor(held Revision) bool {
 
 func (inv Invitation) isWithdrawnFor(recipient meeting.PersonID) bool {
 	p, isParticipant := inv.State.People[recipient]
-	return inv.Revision.Cancelled || !isParticipant || !p.ExpectsRSVP()
+	return inv.Revision.Cancelled || !isParticipant || !p.GetsInvitation()
 }
 
 // changeNames holds the Vietnamese name of each change in an updated invitation.
@@ -114,9 +114,11 @@ func (inv Invitation) subjectAndBody(recipient Recipient, withdrawn bool) (subje
 	if items := guestItemLines(inv.State, recipient.Participant); len(items) > 0 {
 		lines = append(append(lines, "", "Nội dung mời đại biểu dự:"), items...)
 	}
-	lines = append(lines, "", "Giấy mời và chương trình ở tệp PDF kèm theo.",
-		"Đề nghị đọc tài liệu và xác nhận dự họp trong ứng dụng Phòng họp không giấy. Nếu chưa dùng ứng dụng, đề nghị trả lời thư này.")
-	return subject, letter(lines...)
+	request := "Đề nghị đọc tài liệu và xác nhận dự họp trong ứng dụng Phòng họp không giấy. Nếu chưa dùng ứng dụng, đề nghị trả lời thư này."
+	if absentee, ok := inv.State.Person(recipient.StandInFor); ok {
+		lines, request = append(lines, "Dự thay: "+nameWithPosition(absentee)), "Đề nghị đọc tài liệu trong ứng dụng Phòng họp không giấy."
+	}
+	return subject, letter(append(lines, "", "Giấy mời và chương trình ở tệp PDF kèm theo.", request)...)
 }
 
 // announceChanges returns the subject and the first lines of an updated invitation.

@@ -54,7 +54,7 @@ func (e Revision) Next(m meeting.State, withdrawn bool) Revision {
 	}
 	var invitees []string
 	for _, id := range slices.Sorted(maps.Keys(m.People)) {
-		if p := m.People[id]; p.ExpectsRSVP() {
+		if p := m.People[id]; p.GetsInvitation() {
 			invitees = append(append(invitees, string(id)), guestItemLines(m, p)...)
 		}
 	}

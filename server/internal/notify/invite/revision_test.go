@@ -128,6 +128,20 @@ func emailsOfEventfulMeeting(t *testing.T) (emails []mailqueue.Email, f *sending
 	return emails, f
 }
 
+func TestStandInGetsTheInvitationUntilReleased(t *testing.T) { // [H34]
+	f := &sendingFixture{t: t, state: sampleMeeting()}
+	delete(f.state.People, "moi")
+	f.sendDue()
+	f.state.People["moi"] = meeting.Participant{Person: "moi", Name: "Ngô Văn Nam", StandInFor: "an"}
+	if got := f.sendDue(); len(got) != 1 || !strings.Contains(got["moi"].Text, "Dự thay: "+f.state.People["an"].Name) {
+		t.Errorf("after adding a stand-in: %+v", got)
+	}
+	delete(f.state.People, "moi")
+	if got := f.sendDue(); len(got) != 1 || !strings.HasPrefix(got["moi"].Subject, "Thu hồi giấy mời") {
+		t.Errorf("after releasing the stand-in: %+v", got)
+	}
+}
+
 func TestEmailsExplainEachChange(t *testing.T) {
 	emails, _ := emailsOfEventfulMeeting(t)
 	for i, want := range [][2]string{

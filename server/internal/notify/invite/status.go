@@ -61,7 +61,7 @@ func RecipientStatuses(m meeting.State, contacts map[roster.PersonID]roster.Cont
 	}
 	for _, id := range m.PeopleByPrecedence() {
 		p := m.People[id]
-		if !p.ExpectsRSVP() {
+		if !p.GetsInvitation() {
 			continue
 		}
 		s := Status{OnGuestList: true, items: itemsDigest(m, p), meetingCancelled: m.IsCancelled()}
