@@ -2,6 +2,7 @@ package chair
 
 import (
 	"slices"
+	"strings"
 
 	"phonghop/shared/domain/meeting"
 )
@@ -28,7 +29,7 @@ type itemProgress struct {
 	item                 meeting.ItemID
 	speaker, nextSpeaker meeting.PersonID
 	isAnswering          bool // the speaker was called to answer a question
-	hasQuestions         bool // this item has had a question, and one is open here or in another item
+	hasQuestions         bool // this item takes questions, and one is open here or in another item
 	hadSpeeches          bool
 	isDecided            bool // a result was announced, or the conclusion was approved
 	isConcluded          bool // the conclusion was approved
@@ -96,8 +97,9 @@ func (c meetingContext) itemProgress() itemProgress {
 	if queue := content.Floor.Requests; len(queue) > 0 {
 		p.nextSpeaker = queue[0].Person
 	}
-	// Open questions of other items count only once this item has had a question.
-	p.hasQuestions = len(content.Floor.Questions) > 0 && len(c.State.OpenQuestions(c.Me)) > 0
+	// Open questions of other items count only in an item for questions: one that has had a question, or has that title.
+	takesQuestions := len(content.Floor.Questions) > 0 || strings.Contains(strings.ToLower(c.State.ItemDetails(id).Title), "chất vấn")
+	p.hasQuestions = takesQuestions && len(c.State.OpenQuestions(c.Me)) > 0
 	p.isAnswering = slices.ContainsFunc(content.Floor.Questions, content.Floor.IsBeingAnswered)
 	_, revision := content.Conclusion()
 	p.isConcluded = revision > 0 && !p.hasDraft
