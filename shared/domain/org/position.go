@@ -89,7 +89,8 @@ func TitleWithUnit(title, unit string) string {
 	if name := withoutLocality(unitKey); !namesDepartment && len(name) > 2 && has(name[len(name)-2:]...) {
 		return title // as in "Chỉ huy trưởng Quân sự" of "Ban Chỉ huy Quân sự xã"
 	}
-	if namesDepartment || has("ban") || has("xã") || has("phường") { // the title names another unit
+	namesCouncil := has("hội", "đồng") && len(withoutLocality(unitKey)) > 0          // "Đại biểu HĐND" may go on with "xã Tân Lập"
+	if namesDepartment || namesCouncil || has("ban") || has("xã") || has("phường") { // the title names another unit
 		return title + ", " + unit
 	}
 	return title + " " + unit

@@ -56,6 +56,8 @@ func TestFullPositionNamesTheUnitOnce(t *testing.T) {
 		{"Công chức Văn hóa - Xã hội", "Phòng Văn hóa - Xã hội", "Công chức Văn hóa - Xã hội"},
 		{"Trưởng phòng Kế hoạch - Tài chính", "Sở Tài chính", "Trưởng phòng Kế hoạch - Tài chính, Sở Tài chính"},
 		{"Chủ tịch UBND phường", "HĐND phường Tân An", "Chủ tịch UBND phường"},
+		{"Đại biểu HĐND", "Tổ đại biểu số 2", "Đại biểu HĐND, Tổ đại biểu số 2"},
+		{"Đại biểu HĐND", "xã Tân Lập", "Đại biểu HĐND xã Tân Lập"},
 		{"", "Sở Y tế", "Sở Y tế"},
 	} {
 		if got := (Person{Position: c[0], Unit: c[1]}).FullPosition(); got != c[2] || org.TitleWithUnit(got, c[1]) != got {

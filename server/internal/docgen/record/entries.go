@@ -115,13 +115,17 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 		}
 	}
 	for _, who := range v.Roll.Absent {
-		c := corrections[who]
-		couldVote := c.wasInRoom(v.Closed) && (v.Cause != meeting.ClosedByManualTally || c.wasInRoom(v.Opened)) // counts may be entered much later
-		if attended[who] && c.at.After(v.Closed) && couldVote && slices.Contains(v.Roll.Voters, who) {
+		if c := corrections[who]; attended[who] && c.at.After(v.Closed) && c.couldVoteIn(v) && slices.Contains(v.Roll.Voters, who) {
 			out.FoundPresent = append(out.FoundPresent, people[who])
 		}
 	}
 	return out
+}
+
+// couldVoteIn reports whether the corrected attendance has the person in the room for a vote. Manual counts may be entered
+// long after the vote, so the person must also have been there at its opening.
+func (c attendanceCorrection) couldVoteIn(v meeting.Voting) bool {
+	return c.wasInRoom(v.Closed) && (v.Cause != meeting.ClosedByManualTally || c.wasInRoom(v.Opened))
 }
 
 // position is the time by which entries are ordered. A vote in the room follows what was recorded while it was

@@ -259,7 +259,11 @@ func (s Statistics) speechSection() statisticsSection {
 		}
 	}
 	if speeches > 0 {
-		out.summary[0] = sentence("Hệ thống ghi nhận %s lượt phát biểu của %s người, tổng thời gian %s.", speeches, len(out.rows), formatMinutes((seconds+30)/60))
+		total := formatMinutes((seconds + 30) / 60)
+		if seconds < 30 {
+			total = "dưới 1 phút"
+		}
+		out.summary[0] = sentence("Hệ thống ghi nhận %s lượt phát biểu của %s người, tổng thời gian %s.", speeches, len(out.rows), total)
 		if silent := s.Total.Meetings - s.Total.MeetingsWithSpeeches; silent > 0 {
 			out.summary[0] += sentence(" Có %s phiên họp không ghi nhận phát biểu trên hệ thống.", silent)
 		}

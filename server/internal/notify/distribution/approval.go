@@ -32,13 +32,17 @@ func (s Service) officialRequests(state meeting.State, room roster.State, now ti
 		people = slices.DeleteFunc(slices.Compact(people), func(who roster.PersonID) bool {
 			return who == previous.By || state.NextOfficialStep(who, ref, now) != step
 		})
+		where := " văn bản trong ứng dụng Phòng họp không giấy."
+		if step == official.StepSign {
+			where = " số văn bản trong ứng dụng Phòng họp không giấy, hoặc ký bản giấy do thư ký trình."
+		}
 		name := state.OfficialTitle(v) // without the subject, which may be the title of a confidential draft
 		out = append(out, request{
 			requestID: requestID{Topic: requestTopic(step, ref), Occasion: previous.At.UnixMilli()},
 			people:    people, expires: previous.At.Add(deliveryPeriod),
 			subject: s.subject("Trình "+verb+" "+name, state),
 			text: name + " đang chờ " + formOfAddress(state) + verb + ".\n" + s.titleLine(state) +
-				"\nKính đề nghị " + formOfAddress(state) + "xem xét, " + verb + " văn bản trong ứng dụng Phòng họp không giấy.",
+				"\nKính đề nghị " + formOfAddress(state) + "xem xét, " + verb + where,
 		}, s.commentRequest(state, v, now))
 	}
 	return out
