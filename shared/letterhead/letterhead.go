@@ -82,7 +82,8 @@ func Read(page protocol.PageText) (out Letterhead) {
 	rows, isDraft := withoutDraftMarks(rowsOf(page))
 	for i, r := range rows[:min(len(rows), maxHeadingRow)] {
 		line := r.text()
-		if m := numberPattern().FindStringSubmatch(line); m != nil && out.Number == "" {
+		leftColumn, _, _ := strings.Cut(line, "Độc lập") // the motto may follow a number that wraps
+		if m := numberPattern().FindStringSubmatch(leftColumn); m != nil && out.Number == "" {
 			out.Number = strings.ReplaceAll(m[1]+m[2], " ", "")
 			continue
 		}
@@ -152,13 +153,20 @@ func parseHeading(line string) (kind, rest string, ok bool) {
 	}
 	for _, kind := range kinds {
 		n := strings.Count(kind, " ") + 1
-		if n > len(words) || text.FoldedForm(strings.Join(words[:n], " ")) != text.FoldedForm(kind) {
+		if n > len(words) || !spells(strings.Join(words[:n], " "), kind) {
 			continue
 		}
 		rest = strings.Join(words[n:], " ")
 		return prefix + kind, rest, isUpper(line) || kind == annex && (rest == "" || annexNumberPattern().FindString(rest) == rest)
 	}
 	return "", "", false
+}
+
+// spells reports whether words are a kind's name, with its accents or without any. Other accents make other words:
+// "PHƯỜNG AN PHÚ" is a ward, not a "Phương án".
+func spells(words, kind string) bool {
+	exact := text.ExactForm(words)
+	return exact == text.ExactForm(kind) || exact == text.FoldedForm(kind)
 }
 
 // subjectBelow joins the rows of the subject that follows a heading. The subject is centred or bold, and ends at a rule,

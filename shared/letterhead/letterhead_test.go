@@ -54,6 +54,8 @@ func TestRead(t *testing.T) {
 		{"Phụ lục II\nDANH MỤC CÔNG TRÌNH\n(Kèm theo Tờ trình số 12/TTr-STC)", "Phụ lục", "Phụ lục II: DANH MỤC CÔNG TRÌNH"},
 		{top + "Kính gửi: UBND tỉnh\nQUYẾT ĐỊNH\nVề phí chợ", "", ""},
 		{">Báo cáo này nêu kết quả theo\n>Quyết định số 5/QĐ-UBND", "", ""},
+		{"ỦY BAN NHÂN DÂN|\nPHƯỜNG AN PHÚ|\nSố: 12/KH-UBND|\nKẾ HOẠCH\nChăm lo Tết", "Kế hoạch", "Kế hoạch 12/KH-UBND: Chăm lo Tết"},
+		{"Số: 12/BC-|Độc lập - Tự do - Hạnh phúc\nBAO CAO\nQuý IV", "Báo cáo", "Báo cáo 12/BC: Quý IV"},
 		{"BÁO CÁO", "Báo cáo", ""},
 		{"", "", ""},
 	} {
