@@ -134,6 +134,7 @@ func (v *questionsPage) openQuestionForm(to device.PersonRow) {
 			return false
 		}
 		question.Draft.Discard()
+		v.scroll.ScrollToTop() // where the question and its state are listed
 		v.Shell.ShowSent(v.Agenda.Meeting(v.meetingID).Status, "question.thanks")
 		return true
 	}
