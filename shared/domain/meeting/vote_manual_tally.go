@@ -63,7 +63,11 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 		}
 	}
 	v = d.updateVoteRule(c.Item, v)
-	roll := d.state.withAttendanceAtSuspension(c.Item, v).rollOfThosePresent(c.Item, v)
+	atVote, wasHeldEarlier := d.state, d.state.wasHeldBeforeSuspension(c.Item, v)
+	if wasHeldEarlier {
+		atVote = d.state.withAttendanceAtSuspension(c.Item, v)
+	}
+	roll := atVote.rollOfThosePresent(c.Item, v)
 	countsLeavers := max(c.Tally.Cast, c.Tally.Issued) > roll.CountVotersPresent() // only the ballots show that they took part
 	if countsLeavers {
 		roll = d.state.RollForManualTally(c.Item, v)
@@ -78,7 +82,7 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	if sealed := d.state.Sealed[c.Item].Votes[c.Vote]; again && sealed.Counted && sealed.Result.Equal(result) && slices.Equal(v.Roll.Absent, roll.Absent) {
 		return nil
 	}
-	sincePosed := countsLeavers || d.state.wasSuspendedSincePosed(c.Item, v)
+	sincePosed := countsLeavers || wasHeldEarlier
 	d.emit(c.Item, VoteOpened{Vote: c.Vote, Roll: roll, About: d.resolveDocumentVersion(c.Item, v.Plan.About), SincePosed: sincePosed})
 	d.emit(c.Item, VoteClosed{c.Vote, ClosedByManualTally})
 	v.Roll = roll
@@ -156,10 +160,15 @@ func (s State) RollForManualTally(item ItemID, v Voting) poll.VoterRoll {
 	return s.rollOfThosePresent(item, v)
 }
 
-// wasSuspendedSincePosed reports whether a manual vote was put in this sitting, and its item was suspended afterwards. The
-// vote was then held before the suspension, even if its counts are entered later.
+// wasSuspendedSincePosed reports whether a manual vote was put in this sitting, and its item was suspended afterwards.
 func (s State) wasSuspendedSincePosed(item ItemID, v Voting) bool {
 	return v.Plan.Manual && s.wasPosedInThisSitting(v) && s.Items[item].SuspendedAt.After(v.Posed)
+}
+
+// wasHeldBeforeSuspension reports whether the voters are those who were present when the item was suspended. That is not
+// assumed for a show of hands that is first entered after the item has resumed, because it may have been held only then.
+func (s State) wasHeldBeforeSuspension(item ItemID, v Voting) bool {
+	return s.wasSuspendedSincePosed(item, v) && (v.Plan.Poll.Mode == poll.Secret || s.Items[item].State == Suspended || v.Opened.Equal(v.Posed))
 }
 
 func (s State) wasPosedInThisSitting(v Voting) bool {

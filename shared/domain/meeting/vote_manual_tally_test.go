@@ -204,3 +204,25 @@ func TestCountsEnteredDuringAnotherItemKeepTheVotersOfThatTime(t *testing.T) {
 		}
 	}
 }
+
+func TestShowOfHandsAfterItsItemResumesCountsThosePresent(t *testing.T) {
+	for cast, wantAbsent := range map[int]int{2: 1, 3: 0} { // three hands show that the vote was held before the member left
+		w, id := newOpenMeeting(t), liveResultsVoteID
+		plan := w.voteByID(id).Plan
+		plan.Manual = true
+		w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: id, Plan: plan})
+		for _, c := range []meeting.Command{
+			meeting.PoseVote{Item: "alpha", Vote: id},
+			meeting.SetItemState{Item: "gamma", To: meeting.Running},
+			meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Left},
+			meeting.SetItemState{Item: "alpha", To: meeting.Running},
+			meeting.EnterManualTally{Item: "alpha", Vote: id, Tally: poll.ManualTally{Counts: []int{cast, 0, 0}, Cast: cast, Chairman: -1}},
+		} {
+			w.now = w.now.Add(time.Minute)
+			w.mustDo(t, secondSecretary, c)
+		}
+		if absent := w.voteByID(id).Roll.Absent; len(absent) != wantAbsent {
+			t.Errorf("with %d hands, the absent are %v", cast, absent)
+		}
+	}
+}
