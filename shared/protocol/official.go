@@ -33,12 +33,13 @@ func (r Request[Reply]) ForDocument(ref meeting.OfficialRef) Request[Reply] {
 
 // Error codes for a text that cannot be submitted. The error's "what" quotes the place in the text. See [O15] and [O16].
 const (
-	CodeTextUnfinished = "text_unfinished"  // it has a blank
-	CodeTextNoSpace    = "text_no_space"    // the words for a blank do not fit in it
-	CodeTextIssuer     = "text_issuer"      // its letterhead has another issuer or symbol
-	CodeTextSigner     = "text_signer"      // its signature block has another signer or authority
-	CodeTextNotAdopted = "text_not_adopted" // its words are not those of the adopted version
-	CodeTextUnusable   = "text_unusable"    // the file is signed, encrypted or too large, or a page to be written on is rotated or cropped
+	CodeTextUnfinished     = "text_unfinished"      // it has a blank
+	CodeTextNoSpace        = "text_no_space"        // the words for a blank do not fit in it
+	CodeTextIssuer         = "text_issuer"          // its letterhead has another issuer or symbol
+	CodeTextSignatureSpace = "text_signature_space" // its signature block has no space to sign
+	CodeTextSigner         = "text_signer"          // its signature block has another signer or authority
+	CodeTextNotAdopted     = "text_not_adopted"     // its words are not those of the adopted version
+	CodeTextUnusable       = "text_unusable"        // the file is signed, encrypted or too large, or a page to be written on is rotated or cropped
 )
 
 // ConfigureOfficial is the body of PUT …/settings. Version is as in SubmitOfficial. Of Settings.Source, only the hash counts.
@@ -79,7 +80,7 @@ type OfficialStatus struct {
 	Source UploadResponse `json:"source,omitzero"`
 	// OmittedAssignees names those who have a task in a notice of conclusions, but would not receive it. It is reported like Blanks.
 	OmittedAssignees []string `json:"omitted_assignees,omitempty"`
-	// SkippedItems has the numbers of the items that are done on the agenda, but that the minutes and the notice report as not
+	// SkippedItems has the numbers of the items that are done on the agenda, but that the generated minutes report as not
 	// considered, because they ran for less than a minute without any record. It is reported like Blanks.
 	SkippedItems []string `json:"skipped_items,omitempty"`
 	// Addressees are those to whom the newest version was issued or, while it is approved, would be issued now. They are

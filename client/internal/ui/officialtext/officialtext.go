@@ -19,7 +19,8 @@ import (
 
 // Failure returns the message of a failed step, with the place in the text that it is about.
 func Failure(err error) string {
-	quoting := []string{protocol.CodeTextUnfinished, protocol.CodeTextNoSpace, protocol.CodeTextIssuer, protocol.CodeTextSigner, protocol.CodeTextNotAdopted}
+	quoting := []string{protocol.CodeTextUnfinished, protocol.CodeTextNoSpace, protocol.CodeTextIssuer, protocol.CodeTextSigner,
+		protocol.CodeTextSignatureSpace, protocol.CodeTextNotAdopted}
 	if refused, ok := errors.AsType[*session.Error](err); ok && refused.Detail != "" && slices.Contains(quoting, refused.Code) {
 		return i18n.ErrorMessage(err) + "\n" + i18n.T("issuing.in_text", refused.Detail)
 	}

@@ -94,4 +94,8 @@ func TestBlockWithoutSpaceToSignIsNotPrintedTwice(t *testing.T) { // [O16]
 	if err != nil || len(overlays[0].Covers) != 1 || len(overlays[0].Texts) != 1 || anchors.Chair.Height < signatureSpace {
 		t.Errorf("want only the name moved down: %+v, %+v, %v", overlays, anchors.Chair, err)
 	}
+	_, _, err = Read([]Page{twoColumnPage("Đồng ý./.", "Nơi nhận:|CHỦ TỊCH", "- Lưu: VT.|Lê Minh", "", "|Phụ lục kèm theo")}, form).Complete(nil)
+	if !strings.HasPrefix(fmt.Sprint(err), protocol.CodeTextSignatureSpace) {
+		t.Errorf("with text below the name: %v", err)
+	}
 }

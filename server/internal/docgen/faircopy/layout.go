@@ -207,7 +207,11 @@ func (l *layout) placeSignature(s decree30.Signature, column float64) (area, err
 		l.cover(hint.area().padded(1, 0))
 	}
 	title := b.lines[len(b.lines)-1]
-	if b.name != nil && (b.name[0].page != title[0].page || l.canMoveNameDown(title, b.name)) {
+	isCramped := b.name != nil && b.name[0].page == title[0].page && b.name[0].top-title[0].bottom <= minSignatureSpace
+	if isCramped && !l.isEmptyBelow(b.name) {
+		return area{}, &Refusal{protocol.CodeTextSignatureSpace, excerpt(title.String(), b.name.String())}
+	}
+	if isCramped || b.name != nil && b.name[0].page != title[0].page {
 		l.cover(b.name.area().padded(1, 1))
 		b.name = nil
 	}
@@ -217,10 +221,10 @@ func (l *layout) placeSignature(s decree30.Signature, column float64) (area, err
 	return area{title[0].page, title.center() - signatureWidth/2, title[0].bottom, signatureWidth, b.name[0].top - title[0].bottom}, nil
 }
 
-// canMoveNameDown reports whether a name leaves no space to sign below its title, and the page is empty below the name.
-func (l *layout) canMoveNameDown(title, name span) bool {
-	below := area{name[0].page, title.center() - blockWidth/2, name[0].bottom + 1, blockWidth, signatureSpace + lineHeight}
-	return name[0].top-title[0].bottom <= minSignatureSpace && !slices.ContainsFunc(slices.Concat(l.rows...), below.touches)
+// isEmptyBelow reports whether a signer's name can be moved down to make space for the signature.
+func (l *layout) isEmptyBelow(name span) bool {
+	below := area{name[0].page, name.center() - blockWidth/2, name[0].bottom + 1, blockWidth, signatureSpace + lineHeight}
+	return !slices.ContainsFunc(slices.Concat(l.rows...), below.touches)
 }
 
 // addBlock draws a signature block below the last line, or on a new page if there is no space or the last page is a scan.

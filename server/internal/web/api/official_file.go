@@ -171,7 +171,7 @@ func (h *ReportHandler) skippedItems(r httpx.Request, o officialRequest) (number
 		item := o.state.Items[id]
 		return item.State == meeting.Done && item.TimeSpent < meeting.TimeToCorrectWrongAgendaItem
 	}
-	if o.ref.Type != official.Minutes && o.ref.Type != official.Notice || !slices.ContainsFunc(o.state.ItemsConcludedIn(o.ref), wasBrief) {
+	if o.ref.Type != official.Minutes || o.document.Settings.Source.Hash != "" || !slices.ContainsFunc(o.state.ItemsConcludedIn(o.ref), wasBrief) {
 		return nil, nil
 	}
 	draft, err := h.loadReport(r, o.ref)
