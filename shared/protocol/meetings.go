@@ -124,7 +124,7 @@ type (
 		HostUnit org.UnitID `json:"host_unit,omitempty"`
 		// IsUnitDraft is meeting.State.IsUnitDraft. The creator chose the roles of such a meeting, so they grant nothing.
 		IsUnitDraft bool `json:"is_unit_draft,omitempty"`
-		// FormOfAddress is that of the meeting's description.
+		// FormOfAddress is that of the meeting's description, or "" for meeting.Comrade.
 		FormOfAddress meeting.FormOfAddress `json:"form_of_address,omitempty"`
 		// WasMoved means that the time or the place has changed since publication.
 		WasMoved bool `json:"was_moved,omitempty"`

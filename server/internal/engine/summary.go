@@ -54,7 +54,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 			ID: id, Title: s.Title, Kind: s.Description.Kind, Place: s.Place, Phase: string(s.Phase), Discarded: s.Discarded.Reason, Cancelled: s.Cancelled.Reason,
 			Starts: s.Starts, Ends: s.Ends, Items: len(s.Agenda), Body: s.Body, HostUnit: s.HostUnit, Purpose: string(s.Purpose),
 			TakenOver: protocol.TakenOver{By: string(s.TakenOver.By), At: s.TakenOver.At}, IsUnitDraft: s.IsUnitDraft,
-			FormOfAddress: s.Address, WasMoved: !s.Rescheduled.At.IsZero(), IsPostponed: s.IsPostponed(),
+			FormOfAddress: unlessComrade(s.Address), WasMoved: !s.Rescheduled.At.IsZero(), IsPostponed: s.IsPostponed(),
 		},
 		RolesByPerson:  make(map[string][]string, len(s.People)),
 		RSVPByPerson:   map[string]string{},
@@ -321,4 +321,12 @@ func (reg *Registry) storedSummary(id string) []byte {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	return reg.summaryByMeeting[id].Body
+}
+
+// unlessComrade returns "" for the default form of address.
+func unlessComrade(form meeting.FormOfAddress) meeting.FormOfAddress {
+	if form == meeting.Comrade {
+		return ""
+	}
+	return form
 }
