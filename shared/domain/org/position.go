@@ -89,7 +89,8 @@ func TitleWithUnit(title, unit string) string {
 	if name := withoutLocality(unitKey); !namesDepartment && len(name) > 2 && has(name[len(name)-2:]...) {
 		return title // as in "Chỉ huy trưởng Quân sự" of "Ban Chỉ huy Quân sự xã"
 	}
-	namesCouncil := has("hội", "đồng") && len(withoutLocality(unitKey)) > 0          // "Đại biểu HĐND" may go on with "xã Tân Lập"
+	isLocality := len(unitKey) > 0 && slices.Contains([]string{"xã", "phường", "tỉnh", "thành", "đặc"}, unitKey[0])
+	namesCouncil := has("hội", "đồng", "nhân", "dân") && !isLocality                 // "Đại biểu HĐND" may continue with "xã Tân Lập"
 	if namesDepartment || namesCouncil || has("ban") || has("xã") || has("phường") { // the title names another unit
 		return title + ", " + unit
 	}

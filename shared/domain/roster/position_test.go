@@ -58,6 +58,8 @@ func TestFullPositionNamesTheUnitOnce(t *testing.T) {
 		{"Chủ tịch UBND phường", "HĐND phường Tân An", "Chủ tịch UBND phường"},
 		{"Đại biểu HĐND", "Tổ đại biểu số 2", "Đại biểu HĐND, Tổ đại biểu số 2"},
 		{"Đại biểu HĐND", "xã Tân Lập", "Đại biểu HĐND xã Tân Lập"},
+		{"Phó Chủ tịch HĐND", "tỉnh Lào Cai", "Phó Chủ tịch HĐND tỉnh Lào Cai"},
+		{"Chủ tịch Hội đồng quản trị", "Công ty An Phát", "Chủ tịch Hội đồng quản trị Công ty An Phát"},
 		{"", "Sở Y tế", "Sở Y tế"},
 	} {
 		if got := (Person{Position: c[0], Unit: c[1]}).FullPosition(); got != c[2] || org.TitleWithUnit(got, c[1]) != got {

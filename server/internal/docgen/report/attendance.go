@@ -131,7 +131,7 @@ func (a Attendance) introLines() []string {
 
 func (a Attendance) subject() string {
 	if len(a.data.Meeting.Sittings) > 1 {
-		return fmt.Sprintf("%s, buổi thứ %d", a.data.Meeting.Title, a.sitting.Number)
+		return fmt.Sprintf("%s, buổi %d", a.data.Meeting.Title, a.sitting.Number)
 	}
 	return a.data.Meeting.Title
 }

@@ -100,8 +100,8 @@ func TestNoticeAssignsTasksToTheAudienceOfTheirItem(t *testing.T) {
 		data.Tasks = append(data.Tasks, task.Task{ID: "t" + task.ID(item), Description: text, Due: "2026-12-15", Source: task.Source{Item: item},
 			Assignee: task.Party{Name: "Lê Văn D.", Unit: "Phòng Kinh tế"}, Helpers: []task.Party{{Name: "Trần Thị An"}}})
 	}
-	itemByText := map[string]meeting.ItemID{"(nội dung 1)": "fee", "Kết luận kín": "fee", "Việc kín": "fee", "Việc chung": "",
-		"1. Đường liên thôn (nội dung 2)": "",
+	itemByText := map[string]meeting.ItemID{"(nội dung 1 của chương trình)": "fee", "Kết luận kín": "fee", "Việc kín": "fee", "Việc chung": "",
+		"1. Đường liên thôn (nội dung 2 của chương trình)":                                                     "",
 		"- Lập dự toán. Chủ trì: Phòng Kinh tế (Lê Văn D.). Phối hợp: Trần Thị An. Thời hạn: ngày 15/12/2026.": ""}
 	for _, data.Item = range []meeting.ItemID{"", "fee"} {
 		doc, err := data.ConclusionNotice()
@@ -152,4 +152,18 @@ func TestNoticeMarksWhatChangedAfterTheConclusion(t *testing.T) {
 	if got := withGuest.assigneeName(task.Party{Person: "ha", Name: "Vũ Hà"}); got != "Vũ Hà" {
 		t.Errorf("a guest is named %q", got)
 	}
+}
+
+func TestNoticeHasNoSectionForAParentWithNothingOfItsOwn(t *testing.T) {
+	s := newCommune(t)
+	s.mustExecute(secretary, meeting.AddItem{ID: "group", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Các báo cáo"}})
+	for _, id := range []meeting.ItemID{"first", "second"} {
+		s.mustExecute(secretary, meeting.AddItem{ID: id, Parent: "group", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	}
+	s.open(sevenMembers...).mustExecute(chairman, setItem("first", meeting.Running))
+	s.conclude("first", "Thống nhất báo cáo.", true)
+	s.mustExecute(chairman, meeting.Close{})
+	notice := s.documentTextsByKind()["notice"]
+	wantInDocument(t, notice, true, "Báo cáo (nội dung 3.1 của chương trình)")
+	wantInDocument(t, notice, false, "Các báo cáo")
 }

@@ -74,7 +74,7 @@ func (s MeetingData) noticeBody() []decree30.Block {
 		if s.Item == item.ID || s.Item == "" && !item.Restricted {
 			heading := item.Title
 			if s.Item != "" || item.Number != strconv.Itoa(len(parts)+1) {
-				heading += " (nội dung " + item.Number + ")"
+				heading += " (nội dung " + item.Number + " của chương trình)"
 			}
 			add("item "+string(item.ID), heading, s.noticeBlocks(item, len(chairsOf(s.Meeting.Sittings...)) > 1))
 		}
@@ -123,7 +123,8 @@ func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decre
 		}
 	}
 	out = append(out, s.taskBlocks(item.ID, item.Conclusion.Text)...)
-	if text := s.outcomeText(item); text != "" && (len(out) > 0 || item.Outcome != record.NotOpened) {
+	// A parent's outcome follows from those of its sub-items, which have their own sections.
+	if text := s.outcomeText(item); text != "" && (len(out) > 0 || item.Outcome != record.NotOpened && !s.hasSubItems(item)) {
 		out = append(out, paragraphPart("outcome", text))
 	}
 	return out

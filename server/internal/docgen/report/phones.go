@@ -25,12 +25,15 @@ func (p ContactList) XLSX(w io.Writer) error {
 	n := 0
 	for _, id := range p.Meeting.PeopleByPrecedence() {
 		who := p.Meeting.People[id]
-		if !who.ExpectsRSVP() {
+		if !who.GetsInvitation() {
 			continue
 		}
 		n++
-		c := p.Contacts[id]
-		out.addRow(n, who.Name, who.Position, who.Unit, c.Phone, c.Mail, replyText(p.Meeting.RSVPs[id]))
+		c, reply := p.Contacts[id], replyText(p.Meeting.RSVPs[id])
+		if absentee, ok := p.Meeting.Person(who.StandInFor); ok {
+			reply = "Dự thay " + absentee.Name
+		}
+		out.addRow(n, who.Name, who.Position, who.Unit, c.Phone, c.Mail, reply)
 	}
 	if err := out.write(w); err != nil {
 		return fmt.Errorf("telephone list: %w", err)

@@ -32,10 +32,11 @@ func TestContactList(t *testing.T) {
 	for _, r := range rows[3:] {
 		got = append(got, strings.Join(r, "|"))
 	}
-	// Substitutes and the projector are not listed.
+	// The projector is not listed.
 	want := []string{"1|Nguyễn Văn Minh|Chủ tịch", "2|Trần Thị An|Phó Chủ tịch||0912345678", "3|Lê Quốc Bình|Giám đốc Sở Tài chính",
 		"4|Phạm Thị Chi|Giám đốc Sở Nội vụ||+84912345678|chi@hailam.gov.vn|Cử người dự thay: Hoàng Thay, Phó Giám đốc",
-		"5|Vũ Thị Mời|Chủ tịch phường Lam Sơn", "6|Đỗ Văn Chờ|Phó Giám đốc", "7|Phan Văn Định|Chánh Văn phòng"}
+		"5|=Hoàng Thay|Phó Giám đốc||||Dự thay Phạm Thị Chi", "6|Vũ Thị Mời|Chủ tịch phường Lam Sơn", "7|Đỗ Văn Chờ|Phó Giám đốc",
+		"8|Phan Văn Định|Chánh Văn phòng"}
 	if !slices.Equal(got, want) {
 		t.Errorf("%s", strings.Join(got, "\n"))
 	}

@@ -55,12 +55,16 @@ func (s MeetingData) entriesIntro(item record.Item) []decree30.Block {
 		return nil
 	}
 	// A group of items may have one record, and a vote that is not announced has no entry.
-	isGrouped := item.Parent != "" || slices.ContainsFunc(s.Meeting.Items, func(i record.Item) bool { return i.Parent == item.ID })
+	isGrouped := item.Parent != "" || s.hasSubItems(item)
 	hasRecord := item.Reporter.Name != "" || item.Conclusion.Text != "" || len(item.VoteSettings) > 0
 	if item.Outcome != record.Finished || item.Kind == meeting.ItemOther || hasRecord || isGrouped {
 		return nil
 	}
 	return []decree30.Block{paragraphPart("nothing", "Không có ý kiến hay kết luận nào được ghi lại.")}
+}
+
+func (s MeetingData) hasSubItems(item record.Item) bool {
+	return slices.ContainsFunc(s.Meeting.Items, func(i record.Item) bool { return i.Parent == item.ID })
 }
 
 // itemHeading returns the heading of an item in the minutes and in the notice.

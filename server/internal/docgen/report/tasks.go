@@ -111,7 +111,11 @@ func (t TaskList) summary(all []taskRow) string {
 		}
 		open++
 	}
-	out := fmt.Sprintf("Đến %s, có %d việc chưa kết thúc", datefmt.LongDate(t.Now.In(workday.VietnamTimeZone)), open)
+	today := datefmt.LongDate(t.Now.In(workday.VietnamTimeZone))
+	if open == 0 && len(all) > 0 {
+		return fmt.Sprintf("Đến %s, các việc đều đã kết thúc (%d việc).", today, len(all))
+	}
+	out := fmt.Sprintf("Đến %s, có %d việc chưa kết thúc", today, open)
 	if late > 0 {
 		out += fmt.Sprintf(", trong đó %d việc quá hạn", late)
 	}
