@@ -90,7 +90,7 @@ func (d *decision) describe(desc Description, reason string) error {
 }
 
 // releaseStandIns ends the substitutions for one person, or for everybody if of is "". A leftover stand-in could take a member's vote.
-// A stand-in leaves the meeting, unless they are also invited in person or cannot be removed. After a sitting nothing changes,
+// A stand-in leaves the meeting, unless they have an invitation of their own or cannot be removed. After a sitting nothing changes,
 // because the minutes must say whom the stand-in represented.
 func (d *decision) releaseStandIns(of PersonID) {
 	if d.state.Phase != Published {

@@ -143,6 +143,14 @@ func distantName(title span, cells []span) span {
 	return nil
 }
 
+// matches reports whether the block has the title or the name of one of the signers, and whether it has both.
+func (b block) matches(signers ...decree30.Signature) (either, both bool) {
+	for _, s := range signers {
+		either, both = either || b.names(s) || b.states(s), both || b.names(s) && b.states(s)
+	}
+	return either, both
+}
+
 func (b block) names(s decree30.Signature) bool {
 	return s.Name != "" && strings.HasSuffix(letters(b.name.String()), letters(s.Name))
 }
@@ -170,9 +178,8 @@ func (t *Text) findBlocks() {
 		b, ok := blockAt(cells[i:])
 		top, hasRecipients := recipientsTop[c[0].page]
 		isBesideRecipients := hasRecipients && offCenter > 0 && math.Abs(c[0].top-top) < signatureSpace/2
-		ok = ok || b.names(t.form.Right) && b.states(t.form.Right) || b.names(t.form.Left) && b.states(t.form.Left) // however little space it has
-		isExpected := b.names(t.form.Right) || b.states(t.form.Right) || b.names(t.form.Left) || b.states(t.form.Left)
-		if ok && (isExpected || isBesideRecipients || authorityLine.MatchString(c.String()) || offCenter > 0 && personName.MatchString(b.name.String())) {
+		isExpected, isExact := b.matches(t.form.Right, t.form.Left) // an exact block counts even if it has no space to sign
+		if isExact || ok && (isExpected || isBesideRecipients || authorityLine.MatchString(c.String()) || offCenter > 0 && personName.MatchString(b.name.String())) {
 			t.blocks = append(t.blocks, b)
 			slices.Concat(slices.Concat(b.lines...), slices.Concat(b.hints...), b.name).markAsForm()
 		}

@@ -29,7 +29,7 @@ type request struct {
 	people        []roster.PersonID
 	subject, text string
 	expires       time.Time
-	body          org.BodyID // whose name ends the e-mail; "" for the office's own
+	body          org.BodyID // the body whose name ends the e-mail; "" selects the default issuing body
 }
 
 // formOfAddress returns "đồng chí " if the meeting uses that form. The other forms depend on the person, so it returns "".

@@ -116,7 +116,7 @@ func (inv Invitation) subjectAndBody(recipient Recipient, withdrawn bool) (subje
 	}
 	request := "Đề nghị đọc tài liệu và xác nhận dự họp trong ứng dụng Phòng họp không giấy. Nếu chưa dùng ứng dụng, đề nghị trả lời thư này."
 	if absentee, ok := inv.State.Person(recipient.StandInFor); ok {
-		lines, request = append(lines, "Dự thay: "+nameWithPosition(absentee)), "Đề nghị đọc tài liệu trong ứng dụng Phòng họp không giấy."
+		lines, request = append(lines, "Dự thay cho: "+nameWithPosition(absentee)), "Đề nghị đọc tài liệu trong ứng dụng Phòng họp không giấy."
 	}
 	return subject, letter(append(lines, "", "Giấy mời và chương trình ở tệp PDF kèm theo.", request)...)
 }

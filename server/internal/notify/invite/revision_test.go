@@ -133,7 +133,7 @@ func TestStandInGetsTheInvitationUntilReleased(t *testing.T) { // [H34]
 	delete(f.state.People, "moi")
 	f.sendDue()
 	f.state.People["moi"] = meeting.Participant{Person: "moi", Name: "Ngô Văn Nam", StandInFor: "an"}
-	if got := f.sendDue(); len(got) != 1 || !strings.Contains(got["moi"].Text, "Dự thay: "+f.state.People["an"].Name) {
+	if got := f.sendDue(); len(got) != 1 || !strings.Contains(got["moi"].Text, "Dự thay cho: "+f.state.People["an"].Name) {
 		t.Errorf("after adding a stand-in: %+v", got)
 	}
 	delete(f.state.People, "moi")

@@ -44,7 +44,7 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 		updateConflicts()
 		isReady, built := what.refresh()
 		wasReady := ready
-		if ready = isReady; ready && !wasReady && x.formOfAddress.SelectedIndex() == 0 { // the meeting list does not include the form of address
+		if ready = isReady; ready && !wasReady && x.formOfAddress.SelectedIndex() == 0 { // the source meeting has just been loaded
 			address := mf.services.MeetingAdmin.MeetingEditorView(source.ID).Form.FormOfAddress
 			x.formOfAddress.Set(max(slices.Index(formsOfAddress, address), 0), true)
 		}
