@@ -89,12 +89,16 @@ func TitleWithUnit(title, unit string) string {
 	if name := withoutLocality(unitKey); !namesDepartment && len(name) > 2 && has(name[len(name)-2:]...) {
 		return title // as in "Chỉ huy trưởng Quân sự" of "Ban Chỉ huy Quân sự xã"
 	}
-	isLocality := len(unitKey) > 0 && slices.Contains([]string{"xã", "phường", "tỉnh", "thành", "đặc"}, unitKey[0])
-	namesCouncil := has("hội", "đồng", "nhân", "dân") && !isLocality                 // "Đại biểu HĐND" may continue with "xã Tân Lập"
+	namesCouncil := has("hội", "đồng", "nhân", "dân") && !isLocality(unitKey)        // "Đại biểu HĐND" may continue with "xã Tân Lập"
 	if namesDepartment || namesCouncil || has("ban") || has("xã") || has("phường") { // the title names another unit
 		return title + ", " + unit
 	}
 	return title + " " + unit
+}
+
+// isLocality reports whether the words of a UnitKey name a commune, ward, province, city or special zone.
+func isLocality(words []string) bool {
+	return len(words) > 0 && slices.Contains([]string{"xã", "phường", "tỉnh", "thành", "đặc"}, words[0])
 }
 
 // withoutLocality returns the words of a UnitKey that precede its commune or ward.
