@@ -36,6 +36,8 @@ type Options struct {
 	// Margins holds top, right, bottom and left. Zero values mean 20, 18, 20 and 30, within the ranges of Decree
 	// 30/2020.
 	Margins [4]float64
+	// SingleSpaced gives paragraphs and tables single line spacing, the least that Decree 30/2020 allows.
+	SingleSpaced bool
 	// Unnumbered omits the page numbers.
 	Unnumbered bool
 }
@@ -52,11 +54,13 @@ type Doc struct {
 	deferredBlock   measuredBlock   // the last block, not yet drawn; it follows pendingHeadings
 	anchors         Anchors
 	err             error
+	signatureMoved  bool // see SignatureMoved
 }
 
 const (
 	pointsPerMM      = 72 / 25.4
 	lineHeightFactor = 1.28 // line height as a multiple of the font size
+	singleSpacing    = 1.15 // the same for single spacing, from the metrics of Times New Roman
 )
 
 // New creates a document with one empty page.

@@ -278,7 +278,7 @@ type Signature struct {
 // on one page together with the paragraph or table row before it, unless that row is nearly as tall as a page.
 func (d *Doc) DrawSignatureBlock(s Signature) {
 	lh := LineHeight(letterheadFontSize)
-	height := max(float64(len(s.Lines)+1)*lh+signatureSpace, float64(len(s.Recipients)+2)*LineHeight(recipientsFontSize))
+	height := max(float64(len(s.Lines)+1)*lh+signatureSpace, float64(len(s.Recipients)+2)*d.lineSpacing(recipientsFontSize))
 	d.startSignature(3, height)
 	top := d.y
 	half := d.ContentWidth() * 0.48
@@ -338,7 +338,7 @@ func (d *Doc) DrawTwoSignatures(left, right Signature) {
 	lh := LineHeight(letterheadFontSize)
 	height := float64(max(len(left.Lines), len(right.Lines))+1)*lh + signatureSpace
 	if len(right.Recipients) > 0 {
-		height += recipientsGap + LineHeight(12) + float64(len(right.Recipients))*LineHeight(recipientsFontSize)
+		height += recipientsGap + LineHeight(12) + float64(len(right.Recipients))*d.lineSpacing(recipientsFontSize)
 	}
 	d.startSignature(4, height)
 	top, bottom := d.y, d.y

@@ -75,9 +75,14 @@ func (d *Doc) EnsureSpace(height float64) {
 // starting a new page if necessary, and adds the given space above the signature.
 func (d *Doc) startSignature(space, height float64) {
 	d.KeepWithNext()
+	page := d.pdf.PageNo()
 	d.EnsureSpace(space + height)
+	d.signatureMoved = d.pdf.PageNo() > page
 	d.y += space
 }
+
+// SignatureMoved reports whether the last signature block needed a new page.
+func (d *Doc) SignatureMoved() bool { return d.signatureMoved }
 
 // AddVerticalSpace adds vertical space.
 func (d *Doc) AddVerticalSpace(height float64) {

@@ -70,7 +70,7 @@ func (s *tableWriter) headerHeight() float64 {
 	for i, c := range s.t.Columns {
 		lines = max(lines, len(s.wrap(c.Title, "B", s.widths[i])))
 	}
-	return float64(lines)*LineHeight(s.t.Size) + 2*cellPad
+	return float64(lines)*s.d.lineSpacing(s.t.Size) + 2*cellPad
 }
 
 func (s *tableWriter) drawHead() {
@@ -100,7 +100,7 @@ func (s *tableWriter) drawCellBox(x, y, w, h float64, shaded bool) {
 }
 
 func (s *tableWriter) drawCell(lines [][]word, x, y, w, h float64, align string) {
-	lh := LineHeight(s.t.Size)
+	lh := s.d.lineSpacing(s.t.Size)
 	keep := s.d.y
 	s.d.y = y + (h-float64(len(lines))*lh)/2
 	for _, line := range lines {
@@ -115,7 +115,7 @@ func (s *tableWriter) drawCell(lines [][]word, x, y, w, h float64, align string)
 func (s *tableWriter) ensureSpace(height float64) {
 	s.d.drawDeferredBlock()
 	if s.lastPageWithHeader == 0 {
-		height = max(height, 3*LineHeight(s.t.Size)) + s.headerHeight()
+		height = max(height, 3*s.d.lineSpacing(s.t.Size)) + s.headerHeight()
 	}
 	s.d.EnsureSpace(height)
 	if page := s.d.pdf.PageNo(); page != s.lastPageWithHeader {
@@ -135,7 +135,7 @@ func (s *tableWriter) writeRow(r Row) {
 	s.d.drawDeferredBlock()
 	total := height
 	if s.lastPageWithHeader == 0 {
-		total = max(height, 3*LineHeight(s.t.Size)) + s.headerHeight()
+		total = max(height, 3*s.d.lineSpacing(s.t.Size)) + s.headerHeight()
 	}
 	s.d.deferBlock(total, func() {
 		s.ensureSpace(height)
@@ -152,7 +152,7 @@ func (s *tableWriter) layOutRow(r Row) (cells [][][]word, height float64) {
 	cells, height = make([][][]word, len(s.widths)), s.t.MinRowHeight
 	for i, text := range r.Cells {
 		cells[i] = s.wrap(text, r.Style, s.widths[i])
-		height = max(height, float64(len(cells[i]))*LineHeight(s.t.Size)+2*cellPad)
+		height = max(height, float64(len(cells[i]))*s.d.lineSpacing(s.t.Size)+2*cellPad)
 	}
 	return cells, height
 }
@@ -186,7 +186,7 @@ func (s *tableWriter) fitsOnPage(height float64) bool {
 
 // splitRow writes a row that is taller than a page across several pages.
 func (s *tableWriter) splitRow(cells [][][]word) {
-	lh := LineHeight(s.t.Size)
+	lh := s.d.lineSpacing(s.t.Size)
 	for left := true; left; {
 		s.ensureSpace(3*lh + 2*cellPad)
 		available, most := max(1, int((s.d.RemainingHeight()-2*cellPad)/lh)), 0

@@ -58,6 +58,14 @@ func (d *Doc) TextWidth(text, style string, size float64) float64 {
 // LineHeight returns the line height for a font size.
 func LineHeight(size float64) float64 { return size * lineHeightFactor / pointsPerMM }
 
+// lineSpacing returns the distance between the lines of a paragraph or table cell.
+func (d *Doc) lineSpacing(size float64) float64 {
+	if d.opt.SingleSpaced {
+		return size * singleSpacing / pointsPerMM
+	}
+	return LineHeight(size)
+}
+
 // drawAlignedText draws one line of text in a box of the given width. align is "L" (left), "C" (centre) or "R"
 // (right).
 func (d *Doc) drawAlignedText(x, y, width float64, text, style string, size float64, align string) {
@@ -124,7 +132,7 @@ func (d *Doc) Paragraph(text string, p ParagraphStyle) {
 		split = len(lines) - heldLines
 	}
 	d.drawLines(lines, 0, split, p)
-	d.deferBlock(float64(len(lines)-split)*LineHeight(p.Size)+p.After, func() {
+	d.deferBlock(float64(len(lines)-split)*d.lineSpacing(p.Size)+p.After, func() {
 		d.drawLines(lines, split, len(lines), p)
 		d.y += p.After
 	})
@@ -132,7 +140,7 @@ func (d *Doc) Paragraph(text string, p ParagraphStyle) {
 
 // drawLines draws lines[from:to] of a paragraph.
 func (d *Doc) drawLines(lines [][]word, from, to int, p ParagraphStyle) {
-	lh := LineHeight(p.Size)
+	lh := d.lineSpacing(p.Size)
 	for i := from; i < to; i++ {
 		indent, needed := p.Hang, lh
 		if i == 0 {
@@ -161,7 +169,7 @@ func (d *Doc) withParagraphDefaults(p ParagraphStyle) ParagraphStyle {
 func (d *Doc) paragraphHeight(text string, p ParagraphStyle) float64 {
 	p = d.withParagraphDefaults(p)
 	lines := d.breakLines(d.parseWords(text, p.Style, p.Size), p, d.ContentWidth())
-	return float64(len(lines))*LineHeight(p.Size) + p.After
+	return float64(len(lines))*d.lineSpacing(p.Size) + p.After
 }
 
 // parseWords splits text with markup into styled words.

@@ -19,7 +19,7 @@ type Document struct {
 	// has no Kind, and its subject stands below the number.
 	Kind    string
 	Subject []string
-	// Body is the content. FontSize is 13 or 14 points; 0 means 14.
+	// Body is the content. FontSize is 13 or 14 points; 0 means 14. A PDF may use 13 to save its last page.
 	Body     []Block
 	FontSize float64
 	// Left and Right are the left and right signature blocks. A document that is only a list may have neither. If Left
@@ -144,6 +144,7 @@ func (p Document) fontSize() float64 {
 const (
 	countryNameFontSize   = 12.5
 	letterheadFontSize    = 13
+	minBodyFontSize       = 13
 	tableFontSize         = 12
 	recipientListFontSize = 11
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"phonghop/shared/typeset"
 	"phonghop/test/prereq"
 )
 
@@ -59,6 +60,22 @@ func TestPDFSignaturesStayWithLastBlock(t *testing.T) {
 				t.Errorf("table after %d lines: the last page lacks the header row", n)
 			}
 		}
+	}
+}
+
+func TestPDFIsCompactedIfThatSavesTheSignaturePage(t *testing.T) {
+	saved := 0
+	for n := 8; n < 26; n++ {
+		p := documentWithBlocksAfterLines(n, Paragraph("Hết"))
+		usual, got := p.draw(typeset.Options{BodySize: p.fontSize()}, true), p.layOut(true)
+		if got.Pages() < usual.Pages() {
+			saved++
+		} else if got.Y() != usual.Y() {
+			t.Errorf("after %d lines, the layout changed without saving a page", n)
+		}
+	}
+	if saved < 2 {
+		t.Errorf("a page was saved for %d lengths, want at least 2", saved)
 	}
 }
 

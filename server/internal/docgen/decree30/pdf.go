@@ -25,9 +25,23 @@ func (p Document) PDFForSigning(w io.Writer) (typeset.Anchors, error) {
 	return d.Anchors(), d.Write(w)
 }
 
+// layOut avoids a last page that holds little but the signatures, if the decree's smallest font size and line spacing
+// save that page.
 func (p Document) layOut(leaveBlanks bool) *typeset.Doc {
-	d := typeset.New(typeset.Options{Title: p.Title, Author: p.Author, Subject: strings.Join(p.Subject, " "), Date: p.Created, BodySize: p.fontSize(),
-		Margins: [4]float64{marginTop, marginRight, marginBottom, marginLeft}})
+	options := typeset.Options{Title: p.Title, Author: p.Author, Subject: strings.Join(p.Subject, " "), Date: p.Created, BodySize: p.fontSize(),
+		Margins: [4]float64{marginTop, marginRight, marginBottom, marginLeft}}
+	d := p.draw(options, leaveBlanks)
+	if d.SignatureMoved() {
+		options.BodySize, options.SingleSpaced = minBodyFontSize, true
+		if compact := p.draw(options, leaveBlanks); compact.Pages() < d.Pages() {
+			return compact
+		}
+	}
+	return d
+}
+
+func (p Document) draw(options typeset.Options, leaveBlanks bool) *typeset.Doc {
+	d := typeset.New(options)
 	head := typeset.Letterhead{Superior: sanitizeAll(p.Head.Superior), Issuer: sanitizeAll(p.Head.Issuer), Number: typeset.Sanitize(p.Head.Number), DateLine: typeset.Sanitize(p.Head.PlaceAndDate), Draft: p.Head.Draft,
 		Unnumbered: p.Head.Number == "" && p.Head.PlaceAndDate == "", LeaveBlanks: leaveBlanks}
 	if p.Kind == "" {
