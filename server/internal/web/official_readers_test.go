@@ -20,6 +20,7 @@ import (
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/test/prereq"
@@ -142,6 +143,16 @@ func TestIssuedDocumentsAreMailedOnce(t *testing.T) { // [O8]
 		f.room.Start()
 		f.wantEmails(slices.Concat(once, once)...)
 	}
+}
+
+func TestEmailOfAnIssuedDocumentStatesItsSubject(t *testing.T) { // [O8]
+	f := newOfficialFixture(t, servertest.New(t))
+	f.setAddresses()
+	report, today := meeting.OfficialRef{Type: official.Report, Key: "figures"}, org.DateOf(f.room.Now())
+	f.configure(report, official.Settings{Subject: "Thống kê quý I", Statistics: org.Period{From: today, Until: today}})
+	f.issue(report, 1)
+	f.wantEmails(servertest.Chair+"+", servertest.Delegate+"+")
+	f.wantLastEmail("Trích yếu: Thống kê quý I", "thay thế")
 }
 
 // searchOfficial returns the official documents that a search finds. The fake renderer finds "paper" in every PDF that

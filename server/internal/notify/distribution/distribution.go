@@ -225,6 +225,11 @@ func (s Service) announcement(state meeting.State, v meeting.OfficialVersion) st
 		return title
 	}
 	lines := []string{describe(v.Version) + " đã được ban hành.", s.titleLine(state)}
+	// The subject may be the title of an adopted draft, which must stay private if the draft is confidential.
+	draft, _, _ := state.AdoptedText(v.Ref)
+	if subject := state.OfficialSubject(v.Ref, v.Version); subject != "" && s.isAttached(v) && !draft.Handling.IsConfidential() {
+		lines = slices.Insert(lines, 1, "Trích yếu: "+subject)
+	}
 	earlier := official.Document{Versions: state.OfficialDocument(v.Ref).Versions[:v.Version.Version]}
 	if old, ok := earlier.Predecessor(); ok && old.WasIssued() {
 		lines = append(lines, "Văn bản này thay thế "+describe(old)+" đã ban hành trước đây.")
