@@ -1,13 +1,12 @@
 package poll
 
 import (
-	"strings"
-
 	"phonghop/shared/datefmt"
+	"phonghop/shared/text"
 )
 
 // Phrase is a translatable message. It has a key in the translation catalogue and arguments, which are numbers, strings
-// or nested phrases. A Phrase without a key is rendered as its arguments joined with commas.
+// or nested phrases. A Phrase without a key is rendered as its arguments joined by text.JoinList.
 type Phrase struct {
 	Key  string `json:"key,omitempty"`
 	Args []any  `json:"args,omitempty"`
@@ -39,7 +38,7 @@ func (p Phrase) Render(translate func(key string, values ...any) string) string 
 			parts = append(parts, s)
 		}
 	}
-	return strings.Join(parts, ", ")
+	return text.JoinList(parts)
 }
 
 // LabelPhrase returns the option's label.

@@ -151,3 +151,14 @@ func TestGradeAndBallotWording(t *testing.T) {
 	wantPhrase(t, describe(many), "option.blank")
 	wantPhrase(t, describe(many, 2), "")
 }
+
+func TestListedNamesStayApart(t *testing.T) {
+	for want, names := range map[string][]any{
+		"Vũ Minh, Đỗ Lan":                  {"Vũ Minh", "Đỗ Lan"},
+		"Vũ Minh, Chánh Văn phòng; Đỗ Lan": {poll.LiteralPhrase("Vũ Minh, Chánh Văn phòng"), "Đỗ Lan"},
+	} {
+		if got := (poll.Phrase{Args: names}).Render(nil); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

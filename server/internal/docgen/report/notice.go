@@ -15,6 +15,7 @@ import (
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/text"
 )
 
 // ConclusionNotice returns the official notice of the meeting's conclusions. The notice omits restricted items.
@@ -205,7 +206,7 @@ func taskDetails(t task.Task) (out string) {
 			helpers = append(helpers, partyName(p))
 		}
 		if len(helpers) > 0 {
-			out += " Phối hợp: " + strings.Join(helpers, ", ") + "."
+			out += " Phối hợp: " + text.JoinList(helpers) + "."
 		}
 	}
 	if t.Due != "" && !t.DescriptionStatesDue() {
