@@ -210,7 +210,7 @@ func (s Statistics) meetingSection() statisticsSection {
 func (s Statistics) attendanceSection() statisticsSection {
 	out := statisticsSection{title: "Thành viên dự họp", sheet: "Dự họp", summary: []string{noFigures("số liệu về thành viên dự họp")},
 		method: "theo danh sách điểm danh của từng buổi. Có mặt là dự ít nhất một phần buổi họp, kể cả qua điện thoại; số buổi đến muộn nằm trong số buổi có mặt. " +
-			"Thành viên cử người dự thay được tính là vắng. Vắng khác là vắng không ghi lý do. " +
+			"Đến muộn là đến sau cả giờ mời họp và giờ khai mạc. Thành viên cử người dự thay được tính là vắng. Vắng khác là vắng không ghi lý do. " +
 			"Buổi mà thành viên chưa được điểm danh không tính là có mặt hay vắng, " +
 			"trừ khi biên bản do hệ thống lập đã được ban hành và buổi đó có quá nửa số thành viên dự (khi đó tính là vắng). " +
 			"Dấu “–”: chưa được điểm danh buổi nào.",
