@@ -36,7 +36,7 @@ func (s Source) describeFile(item meeting.ItemID, hash string) (out Document, is
 	}
 	for _, v := range s.State.ReadableOfficialVersions(s.Person) {
 		if v.Ref.RouteItem() == item && slices.ContainsFunc(v.Files(), func(f official.File) bool { return f.Hash == hash }) {
-			out.Title = s.State.OfficialTitle(v)
+			out.Title = s.State.OfficialTitleWithSubject(v)
 		}
 	}
 	if submission, ok := s.State.FindSubmission(s.Person, item, hash); ok && out.Title == "" {

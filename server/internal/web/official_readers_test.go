@@ -152,7 +152,7 @@ func TestEmailOfAnIssuedDocumentStatesItsSubject(t *testing.T) { // [O8]
 	f.configure(report, official.Settings{Subject: "Thống kê quý I", Statistics: org.Period{From: today, Until: today}})
 	f.issue(report, 1)
 	f.wantEmails(servertest.Chair+"+", servertest.Delegate+"+")
-	f.wantLastEmail("Trích yếu: Thống kê quý I", "thay thế")
+	f.wantLastEmail(": Thống kê quý I", "thay thế")
 }
 
 // searchOfficial returns the official documents that a search finds. The fake renderer finds "paper" in every PDF that

@@ -173,6 +173,16 @@ func (s State) OfficialSubject(ref OfficialRef, v official.Version) string {
 	return string(subject[:min(len(subject), official.MaxSubject)])
 }
 
+// OfficialTitleWithSubject returns OfficialTitle followed by OfficialSubject, as in "Nghị quyết số 01/NQ-HĐND về kế hoạch năm 2027".
+// Show it only to those who may read the document.
+func (s State) OfficialTitleWithSubject(v OfficialVersion) string {
+	title, subject := s.OfficialTitle(v), s.OfficialSubject(v.Ref, v.Version)
+	if rest, repeatsKind := strings.CutPrefix(subject, s.OfficialKindTitle(v.Ref)); repeatsKind || subject == "" {
+		return title + rest
+	}
+	return title + ": " + subject
+}
+
 // adoptedTitle returns a draft's title without "Dự thảo", or "" if the rest only names the kind of document.
 func adoptedTitle(draft string) string {
 	words := strings.Fields(draft)

@@ -45,7 +45,7 @@ func (svc *Service) Copy(from Source, to Place) (meeting.DocumentID, error) {
 		file := d.LatestVersion()
 		c.Title, c.Type, c.Hash, c.Name, c.Pages, c.Bytes = d.Title, d.Kind, file.Hash, file.Name, file.Pages, file.Bytes
 	} else if issued, ok := findIssued(s, v.Me.ID, from.OfficialHash); ok {
-		file, title := issued.LatestFile(), []rune(s.OfficialTitle(issued)+" · "+s.Title)
+		file, title := issued.LatestFile(), []rune(s.OfficialTitleWithSubject(issued)+" · "+s.Title)
 		c.Title, c.Source = string(title[:min(len(title), meeting.MaxTitle)]), from.MeetingID
 		c.Hash, c.Name, c.Pages, c.Bytes = file.Hash, protocol.OfficialFileName(s, issued), file.Pages, file.Bytes
 	} else {

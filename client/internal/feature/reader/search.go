@@ -161,7 +161,7 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 		if d, ok := m.Contents[h.Position.Item].Document(h.Position.Place.Document); ok && agenda.ResolvePosition(m, h.Position) == h.Position {
 			group.Item, group.ItemNumber, group.Document, group.Title = h.Position.Item, m.ItemNumber(h.Position.Item), d.ID, d.Title
 		} else if at := slices.IndexFunc(issued, func(o meeting.OfficialVersion) bool { return o.SearchableFile().Hash == h.Hash }); at >= 0 {
-			h.Official, group.Title = issued[at].Ref, m.OfficialTitle(issued[at])
+			h.Official, group.Title = issued[at].Ref, m.OfficialTitleWithSubject(issued[at])
 		} else {
 			continue
 		}

@@ -205,7 +205,7 @@ func (s Service) emails(ctx context.Context, meetingID string, state meeting.Sta
 		if address := contacts[p.ID].Mail; address != "" && queued[p.ID] == "" && !s.hasExpired(room.People[p.ID]) {
 			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.FullPosition(), ", ")
 			out = append(out, mailqueue.Email{Person: p.ID, To: mail.Address{Name: p.Name, Address: address},
-				Subject: state.OfficialTitle(v) + ": " + s.title(state), Text: greeting + "\n\n" + s.announcement(state, v) + "\n\n" + cmp.Or(room.Org.IssuerName(state.Body, v.Issuing.Issuer), room.Name)})
+				Subject: s.announcementSubject(state, v), Text: greeting + "\n\n" + s.announcement(state, v) + "\n\n" + cmp.Or(room.Org.IssuerName(state.Body, v.Issuing.Issuer), room.Name)})
 		}
 	}
 	return out, nil
@@ -213,6 +213,16 @@ func (s Service) emails(ctx context.Context, meetingID string, state meeting.Sta
 
 func (s Service) hasExpired(p roster.Person) bool {
 	return p.HasExpired(org.DateOf(s.Registry.Clock().Earliest()))
+}
+
+// announcementSubject names a document and its subject, or else its meeting. The subject is withheld if the file is, or if it
+// may be the title of a confidential draft.
+func (s Service) announcementSubject(state meeting.State, v meeting.OfficialVersion) string {
+	draft, _, _ := state.AdoptedText(v.Ref)
+	if state.OfficialSubject(v.Ref, v.Version) != "" && s.isAttached(v) && !draft.Handling.IsConfidential() {
+		return state.OfficialTitleWithSubject(v)
+	}
+	return s.subject(state.OfficialTitle(v), state)
 }
 
 // announcement states what was issued, what it replaces and where to find it.
@@ -225,11 +235,6 @@ func (s Service) announcement(state meeting.State, v meeting.OfficialVersion) st
 		return title
 	}
 	lines := []string{describe(v.Version) + " đã được ban hành.", s.titleLine(state)}
-	// The subject may be the title of an adopted draft, which must stay private if the draft is confidential.
-	draft, _, _ := state.AdoptedText(v.Ref)
-	if subject := state.OfficialSubject(v.Ref, v.Version); subject != "" && s.isAttached(v) && !draft.Handling.IsConfidential() {
-		lines = slices.Insert(lines, 1, "Trích yếu: "+subject)
-	}
 	earlier := official.Document{Versions: state.OfficialDocument(v.Ref).Versions[:v.Version.Version]}
 	if old, ok := earlier.Predecessor(); ok && old.WasIssued() {
 		lines = append(lines, "Văn bản này thay thế "+describe(old)+" đã ban hành trước đây.")
