@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -27,6 +28,9 @@ func (s *Screen) refreshHeader() {
 			return err != nil
 		}))
 		title, long, short = itemTitle(item), i18n.T("chair.item_of", item.Number, count), fmt.Sprint(item.Number, "/", count)
+		if strings.Contains(item.Number, ".") { // "1.1/3" would read as a fraction
+			long, short = i18n.T("agenda.item", item.Number), item.Number
+		}
 	}
 	s.timeChip.Set(s.timeText())
 	model := []any{title, long, v.Quorum, v.Phase, v.HiddenFromProjector, s.timeChip.NaturalWidth(), s.shell.IsTinyWidth()}
