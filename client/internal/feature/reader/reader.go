@@ -78,6 +78,8 @@ func (c meetingContext) fillDocument(out *View) {
 // BackToPresenterLabelKeys returns the translation keys and arguments for the button that resumes following.
 func (v View) BackToPresenterLabelKeys() (long, short string, args []any) {
 	switch at := v.Presenting.Position; {
+	case v.Presenting.UserIsPresenter && !v.IsInPresentedDocument:
+		return "reader.present_other", "reader.back_to_other_short", nil
 	case v.Presenting.UserIsPresenter:
 		return "reader.present_from", "reader.present_from_short", []any{at.Place.Page}
 	case at == v.Position: // writing has paused following

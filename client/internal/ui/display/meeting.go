@@ -159,3 +159,14 @@ func PresenterRequestChip(isUnsent bool) *widget.Chip {
 	}
 	return widget.NewChip(i18n.T("presenter.ask_waits"), widget.ChipAccent).WithIcon(icons.Presentation)
 }
+
+// MeetingEndedLabel returns the message for a closed or adjourned meeting, or "" for other phases.
+func MeetingEndedLabel(p meeting.Phase) string {
+	switch p {
+	case meeting.Closed:
+		return i18n.T("projector.closed")
+	case meeting.Adjourned:
+		return i18n.T("chair.adjourned")
+	}
+	return ""
+}

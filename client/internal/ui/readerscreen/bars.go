@@ -85,7 +85,7 @@ func (r *Page) speakItem() bar.Item {
 func (r *Page) pageActions() (items []widget.MenuItem) {
 	pen := r.annotator
 	if v := r.readerView; v.HasNewerVersion && v.IsAwayFromPresentedPage && !r.isIndependent() { // the return button hides the banner
-		items = append(items, widget.MenuItem{Icon: icons.FileDiff, Label: i18n.T("reader.replaced"), Run: r.openChanges})
+		items = append(items, widget.MenuItem{Icon: icons.FileDiff, Label: i18n.T("reader.open_new"), Run: r.openChanges})
 	}
 	if at := pen.positionOfOldVersionNotes(); !at.IsZero() {
 		items = append(items, widget.MenuItem{Icon: icons.Pencil, Label: i18n.T("ink.left_on", at.Place.Version), Run: func() { r.ShowArea(at, ink.Box{}) }})
@@ -115,13 +115,22 @@ func (r *Page) pageIndicator() fyne.CanvasObject {
 	if r.annotator.view.FingerWrites() && !isFull {
 		items = []widget.MenuItem{{Icon: icons.Check, Label: i18n.T("ink.read"), Run: r.annotator.stopFingerWriting}}
 	}
+	takesContentsPlace := r.needsPlaceForPageAction() && !r.hasLayerSwitch(r.toolbarLayout())
 	switch {
 	case len(items) == 0 || r.panelCoversPage():
 		return nil
-	case isFull && r.isPaired(), isFull && r.offersFloor() && r.buildNotice() != nil:
+	case isFull && r.isPaired(), isFull && r.hasFloorAndNotice() && !takesContentsPlace:
 		return widget.NewChip(items[0].Label, widget.ChipNeutral).WithIcon(items[0].Icon)
 	}
 	return widget.NewIconButton(items[0].Icon, items[0].Label, items[0].Run).WithLabelBeside()
+}
+
+func (r *Page) hasFloorAndNotice() bool { return r.offersFloor() && r.buildNotice() != nil }
+
+// needsPlaceForPageAction reports whether a button for the first page action would be the 16th control. The toolbar then omits
+// the contents, whose panel the page number also opens.
+func (r *Page) needsPlaceForPageAction() bool {
+	return !r.isPaired() && len(r.pageActions()) > 0 && r.hasFloorAndNotice()
 }
 
 // panelCoversPage reports whether an open panel replaces the page.
@@ -215,7 +224,7 @@ func (r *Page) buildPageMessage(low bool) fyne.CanvasObject {
 	}
 	switch {
 	case r.meetingChanges.hasMeetingEnded(r.readerView.Phase) && !r.readerView.Position.IsZero():
-		return notice(meetingEndedLabel(r.readerView.Phase), i18n.T("agenda.title"), r.leaveReader)
+		return notice(display.MeetingEndedLabel(r.readerView.Phase), i18n.T("agenda.title"), r.leaveReader)
 	case r.annotator.view.SelectedStrokeCount() > 0:
 		return widget.NewButton(i18n.T("ink.delete_caught"), widget.ButtonTinted, r.annotator.view.DeleteSelection).WithIcon(icons.Trash2)
 	case r.readerView.IsAwayFromPresentedPage && !(over && low):

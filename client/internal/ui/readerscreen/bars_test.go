@@ -49,6 +49,19 @@ func TestToolbarIsNotClipped(t *testing.T) {
 	}
 }
 
+func TestNewVersionOpensWhileAnotherPageIsPresented(t *testing.T) {
+	for _, size := range uitest.ReferenceSizes {
+		f := screentest.SignedInFake()
+		f.ReaderView = screentest.ViewReadingIndependently()
+		f.ReaderView.Phase, f.ReaderView.HasNewerVersion = meeting.Open, true
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), size)
+		s.OpenReader("m")
+		if !s.TapIcon(i18n.T("reader.open_new")) || !s.HasRecordedCommand("newest") {
+			t.Errorf("%v: commands %q", size, f.RecordedCommands)
+		}
+	}
+}
+
 func TestAtMost15ControlsAndAlwaysTheFloor(t *testing.T) {
 	for _, view := range []reader.View{screentest.ViewFollowingPresenter(), screentest.ViewReadingIndependently(), presenterView()} {
 		f := withOldVersionNotes(fakeWithAnnotations(t))

@@ -412,7 +412,7 @@ func (r *Page) emptyState() fyne.CanvasObject {
 	if r.isIndependent() {
 		return pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.Refusal("not_found"), "", nil))
 	}
-	if ended := meetingEndedLabel(r.readerView.Phase); ended != "" {
+	if ended := display.MeetingEndedLabel(r.readerView.Phase); ended != "" {
 		agenda := widget.NewButton(display.ReaderBackLabel(r.meetingID), widget.ButtonFilled, r.leaveReader).WithIcon(icons.List)
 		return pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.CircleCheck, ended, "", agenda))
 	}

@@ -85,7 +85,7 @@ func (r *Page) buildToolbarRow(l toolbarLayout) fyne.CanvasObject {
 			search = widget.NewIconButton(icons.Check, i18n.T("ink.read"), pen.stopFingerWriting)
 		}
 		var contents fyne.CanvasObject = widget.Column(0)
-		if !l.hasLayerChip || !pen.inkState.CanWriteSharedLayer {
+		if !r.hasLayerSwitch(l) && !r.needsPlaceForPageAction() {
 			contents = widget.NewIconButton(icons.List, i18n.T("reader.contents"), func() { r.pages.toggle(outlineTab) })
 		}
 		right = []fyne.CanvasObject{contents, search, more}
@@ -96,6 +96,11 @@ func (r *Page) buildToolbarRow(l toolbarLayout) fyne.CanvasObject {
 	}
 	turn := widget.Row(0, -1, bar.NewGridRow(toolbarCellWidth, right...), pages)
 	return widget.WithPadding(4, 0, pane.ToolbarRowForDominantHand(turn, left...))
+}
+
+// hasLayerSwitch reports whether the toolbar has the switch between private and shared notes.
+func (r *Page) hasLayerSwitch(l toolbarLayout) bool {
+	return l.hasLayerChip && r.annotator.inkState.CanWriteSharedLayer
 }
 
 func (r *Page) buildSearchButton() *widget.IconButton {

@@ -1,6 +1,7 @@
 package readerscreen
 
 import (
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
 )
@@ -41,16 +42,5 @@ func (r *Page) canShowLockBanner() bool { return !(r.isShortWindow || r.isTinyWi
 
 // hasMeetingEnded reports whether the meeting ended while the reader was open.
 func (c *meetingChangeTracker) hasMeetingEnded(phase meeting.Phase) bool {
-	return c.meetingWasOpen && meetingEndedLabel(phase) != ""
-}
-
-// meetingEndedLabel returns the message for a closed or adjourned meeting, or "" for other phases.
-func meetingEndedLabel(p meeting.Phase) string {
-	switch p {
-	case meeting.Closed:
-		return i18n.T("projector.closed")
-	case meeting.Adjourned:
-		return i18n.T("chair.adjourned")
-	}
-	return ""
+	return c.meetingWasOpen && display.MeetingEndedLabel(phase) != ""
 }

@@ -355,7 +355,9 @@ func (v *signInPage) drawUsageQuestion() fyne.CanvasObject {
 			v.Shell.Refresh()
 		})
 	}
-	return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.NewText(i18n.T("signin.usage_ask"), widget.StyleTitle), widget.NewText(i18n.T("signin.usage_once"), widget.StyleSecondary),
+	person, _ := v.selectedPerson() // it may have been selected automatically
+	return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.NewText(i18n.T("signin.usage_ask"), widget.StyleTitle),
+		widget.NewText(i18n.T("signin.usage_as", person.Name)+" "+i18n.T("signin.usage_once"), widget.StyleSecondary),
 		answer(device.UsagePersonal, icons.User, i18n.T("signin.own"), i18n.T("signin.own_help")),
 		answer(device.UsageShared, icons.Users, i18n.T("signin.shared"), i18n.T("signin.shared_help")))
 }
