@@ -79,7 +79,7 @@ func (c meetingContext) fillDocument(out *View) {
 func (v View) BackToPresenterLabelKeys() (long, short string, args []any) {
 	switch at := v.Presenting.Position; {
 	case v.Presenting.UserIsPresenter && !v.IsInPresentedDocument:
-		return "reader.present_other", "reader.back_to_other_short", nil
+		return "reader.present_other", "reader.present_from_short", []any{at.Place.Page}
 	case v.Presenting.UserIsPresenter:
 		return "reader.present_from", "reader.present_from_short", []any{at.Place.Page}
 	case at == v.Position: // writing has paused following

@@ -106,7 +106,7 @@ func (r *Page) toolsMenu() (items []widget.MenuItem) {
 	if items = append(items, menuItems(r.signatureButton())...); !r.pageHasComments() { // otherwise it is a page action
 		items = append(items, r.commentsMenu()...)
 	}
-	add(isShort || pen.inkState.CanWriteSharedLayer || r.needsPlaceForPageAction(), icons.List, "reader.contents", open(pagesPanel))
+	add(isShort || pen.inkState.CanWriteSharedLayer || r.offersFloor() && len(r.pageActions()) > 0, icons.List, "reader.contents", open(pagesPanel))
 	add(isShort || pen.view.FingerWrites(), icons.Search, "reader.search", r.StartSearch)
 	add(v.CurrentItem != "", icons.Presentation, "reader.presenting", open(presentPanel))
 	add(pen.inkState.CanWriteSharedLayer || pen.inkState.CanHide || len(pen.inkState.Authors) > 0, icons.Users, "ink.shared_title", open(inkPanel))
