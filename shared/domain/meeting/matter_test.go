@@ -271,9 +271,10 @@ func TestAmendmentTakesBackTheDisplayedAdoption(t *testing.T) { // [Q21]
 
 func TestOfficialTitleWithSubject(t *testing.T) {
 	for subject, want := range map[string]string{
-		"":                          "Nghị quyết",
-		"Nghị quyết về đầu tư công": "Nghị quyết về đầu tư công",
-		"Về đầu tư công":            "Nghị quyết: Về đầu tư công",
+		"":                           "Nghị quyết",
+		"Nghị quyết về đầu tư công":  "Nghị quyết về đầu tư công",
+		"Nghị quyết số 05 (sửa đổi)": "Nghị quyết: Nghị quyết số 05 (sửa đổi)",
+		"Về đầu tư công":             "Nghị quyết: Về đầu tư công",
 	} {
 		v := meeting.OfficialVersion{Ref: meeting.OfficialRef{Type: official.Resolution}, Version: official.Version{Subject: subject}}
 		if got := (meeting.State{}).OfficialTitleWithSubject(v); got != want {

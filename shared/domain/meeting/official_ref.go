@@ -177,7 +177,7 @@ func (s State) OfficialSubject(ref OfficialRef, v official.Version) string {
 // Show it only to those who may read the document.
 func (s State) OfficialTitleWithSubject(v OfficialVersion) string {
 	title, subject := s.OfficialTitle(v), s.OfficialSubject(v.Ref, v.Version)
-	if rest, repeatsKind := strings.CutPrefix(subject, s.OfficialKindTitle(v.Ref)); repeatsKind || subject == "" {
+	if rest := strings.TrimPrefix(subject, s.OfficialKindTitle(v.Ref)); rest == "" || strings.HasPrefix(rest, " về ") {
 		return title + rest
 	}
 	return title + ": " + subject

@@ -215,11 +215,12 @@ func (s Service) hasExpired(p roster.Person) bool {
 	return p.HasExpired(org.DateOf(s.Registry.Clock().Earliest()))
 }
 
-// announcementSubject names a document and its subject, or else its meeting. The subject is withheld if the file is, or if it
-// may be the title of a confidential draft.
+// announcementSubject names a document and its subject, or else its meeting. The subject is withheld if the file or the
+// meeting's title is, or if it may be the title of a confidential draft.
 func (s Service) announcementSubject(state meeting.State, v meeting.OfficialVersion) string {
-	draft, _, _ := state.AdoptedText(v.Ref)
-	if state.OfficialSubject(v.Ref, v.Version) != "" && s.isAttached(v) && !draft.Handling.IsConfidential() {
+	draft, adopted, _ := state.AdoptedText(v.Ref)
+	isWithheld := !s.isAttached(v) || s.title(state) == "" || draft.Handling.IsConfidential() || s.Registry.IsConfidential(adopted.Hash)
+	if state.OfficialSubject(v.Ref, v.Version) != "" && !isWithheld {
 		return state.OfficialTitleWithSubject(v)
 	}
 	return s.subject(state.OfficialTitle(v), state)
