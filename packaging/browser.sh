@@ -22,7 +22,8 @@ cold='client/internal/ui/...screen... client/internal/ui/...form client/internal
     client/internal/ui/kit/table client/internal/ui/kit/input client/internal/ui/kit/pane client/internal/core/cache client/internal/core/session
     shared/discovery shared/notesummary shared/domain/floor shared/domain/seating shared/domain/workday
     shared/domain/security shared/letterhead shared/ballot client/internal/platform/sign... client/internal/platform/httpmsg
-    client/internal/ui/kit/navigation client/internal/ui/kit/bar client/internal/ui/kit/excerpt client/internal/ui/kit/ballotbutton'
+    client/internal/ui/kit/navigation client/internal/ui/kit/bar client/internal/ui/kit/excerpt client/internal/ui/kit/ballotbutton
+    client/internal/ui/readertoast'
 cold_libraries='github.com/BurntSushi/... github.com/hack-pad/... rsc.io/qr/... archive/zip encoding/asn1 regexp/syntax
     fyne.io/fyne/v2/app fyne.io/fyne/v2/internal/repository'
 # no_animations stops Fyne's text cursor, which an HTML input covers. Its blinking repaints the window a dozen times a second.

@@ -182,7 +182,6 @@ func (r *Page) Model() any {
 	}
 	r.loadView()
 	r.isShortWindow, r.isTinyWindow = r.Shell.Window.Canvas().Size().Height < theme.Scaled(shortWindowHeight), r.Shell.IsTinyWidth()
-	r.meetingChanges.observe(r)
 	r.loadDocument()
 	m := r.readerView
 	m.Status = agenda.Status{ConnState: m.Status.ConnState, PendingCommands: m.Status.PendingCommands}
@@ -205,6 +204,7 @@ func (r *Page) Model() any {
 	if r.doc != nil {
 		r.lastModel.Signatures, r.lastModel.Outline = r.doc.Signatures(), r.doc.Outline()
 	}
+	r.meetingChanges.observe(r)
 	return r.lastModel
 }
 

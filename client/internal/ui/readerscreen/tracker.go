@@ -2,37 +2,30 @@ package readerscreen
 
 import (
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/readertoast"
 	"phonghop/shared/domain/meeting"
 )
 
 // meetingChangeTracker remembers the meeting state that the reader last saw, in order to detect changes.
 type meetingChangeTracker struct {
-	initialized                bool
-	hasNewItem                 bool // the console has not moved to the running item yet
-	meetingWasOpen             bool // the meeting was in progress while the reader was open
-	item                       meeting.ItemID
-	returnToPresenterCallCount int
-	// lockedToPresenter is true if, at the last update, the chair required this user to stay on the presenter's page.
-	lockedToPresenter bool
+	initialized    bool
+	hasNewItem     bool // the console has not moved to the running item yet
+	meetingWasOpen bool // the meeting was in progress while the reader was open
+	toasts         readertoast.Notifier
 }
 
-// observe records the current meeting state. It shows a toast if the chair has just moved all participants back to the
-// presented page, or has just required them to stay on that page.
+// observe records the current meeting state, and reports its changes to the user.
 func (c *meetingChangeTracker) observe(r *Page) {
 	if r.isIndependent() {
 		return
 	}
+	if !c.initialized {
+		c.initialized, c.toasts = true, readertoast.Notifier{Shell: r.Shell, Commands: r.Commands, MeetingID: r.meetingID,
+			LoadMeeting: r.Agenda.Meeting, OpenNewVersion: r.openChanges, ShowArea: r.ShowArea}
+	}
 	v := r.readerView
-	item := v.Presenting.Position.Item
-	if c.initialized && item == c.item && v.ReturnToPresenterCount > c.returnToPresenterCallCount && item != "" && !v.Presenting.UserIsPresenter && !v.CanReturnAllToPresenter {
-		r.Shell.ShowToast(i18n.T("presenter.recalled", v.Presenting.Position.Place.Page))
-	}
-	if v.LastAllowedPage > 0 && !c.lockedToPresenter && !r.canShowLockBanner() {
-		r.Shell.ShowToast(i18n.T("presenter.together"))
-	}
-	c.lockedToPresenter = v.LastAllowedPage > 0
-	c.initialized, c.item, c.returnToPresenterCallCount = true, item, v.ReturnToPresenterCount
+	c.toasts.Observe(readertoast.State{View: v, OldNotes: r.annotator.positionOfOldVersionNotes(),
+		CanShowLockBanner: r.canShowLockBanner(), IsConsole: r.IsConsole()})
 	c.meetingWasOpen = c.meetingWasOpen || v.Phase == meeting.Open || v.Phase == meeting.Paused
 }
 

@@ -27,7 +27,16 @@ func (s *Shell) ShowSuccess(text string) { s.showToast(widget.BannerSuccess, tex
 
 // ShowSuccessWithAction is like ShowSuccess, with a button that closes the toast and calls action.
 func (s *Shell) ShowSuccessWithAction(text, actionLabel string, action func()) {
-	s.showToast(widget.BannerSuccess, text, actionLabel, func() {
+	s.showToastWithAction(widget.BannerSuccess, text, actionLabel, action)
+}
+
+// ShowToastWithAction is like ShowToast, with a button that closes the toast and calls action.
+func (s *Shell) ShowToastWithAction(text, actionLabel string, action func()) {
+	s.showToastWithAction(widget.BannerNotice, text, actionLabel, action)
+}
+
+func (s *Shell) showToastWithAction(kind widget.BannerKind, text, actionLabel string, action func()) {
+	s.showToast(kind, text, actionLabel, func() {
 		s.HideToast()
 		action()
 	})
@@ -65,7 +74,7 @@ func (s *Shell) confirmIfAnswered() {
 
 func (s *Shell) showToast(kind widget.BannerKind, text, actionLabel string, action func()) {
 	s.awaitedConfirmation = nil
-	if kind == widget.BannerSuccess && s.signInStage == device.StageLocked {
+	if (kind == widget.BannerSuccess || action != nil) && s.signInStage == device.StageLocked {
 		return // a download that ends after the lock must not offer its file
 	}
 	banner := widget.NewBanner(kind, text, actionLabel, action)
