@@ -93,6 +93,8 @@ func TestMeetingFollowsTheMembershipOfItsBody(t *testing.T) {
 	}
 	expect(id, servertest.Delegate, 3)
 
+	// expect also accepts a predicted state, and an HTTP request can overtake queued commands.
+	d.waitFor("the server's answers", func() bool { return d.Agenda.Meetings().Status.PendingCommands == 0 })
 	d.Device.Send(protocol.RemovePerson.At(servertest.Delegate).Call, nil, func(error) {})
 	d.waitFor("the member who has left the roster", func() bool { return len(d.MeetingAdmin.MeetingEditorView(id).MemberUpdates) == 1 })
 }
