@@ -288,11 +288,13 @@ func exportFileName(title string, variant session.DownloadVariant) string {
 	return i18n.T("signed.version_name", name) + ".pdf"
 }
 
-// positionOfOldVersionNotes returns a page of an earlier document version whose annotations could not be transferred to
+// positionOfOldVersionNotes returns a page of the latest earlier version whose annotations could not be transferred to
 // the current version. It returns the zero value if there is no such page.
 func (p *annotator) positionOfOldVersionNotes() agenda.Position {
 	if len(p.inkState.UnmatchedPages) == 0 {
 		return agenda.Position{}
 	}
-	return p.inkState.UnmatchedPages[0].Position
+	return slices.MaxFunc(p.inkState.UnmatchedPages, func(a, b annotations.UnmatchedAnnotatedPage) int {
+		return a.Position.Place.Version - b.Position.Place.Version
+	}).Position
 }

@@ -40,6 +40,17 @@ func TestPhoneSaysThatTheDocumentWasReplaced(t *testing.T) {
 	}
 }
 
+func TestNotesOfTheLatestOldVersionComeFirst(t *testing.T) {
+	s := readingAloneOnPhone(t)
+	later := withOldVersionNotes(s.Fake).InkView.UnmatchedPages[0]
+	later.Position.Place.Version = 2
+	s.Fake.InkView.UnmatchedPages = append(s.Fake.InkView.UnmatchedPages, later)
+	s.Fake.ReaderView.Position.Place.Version += 2
+	if s.Redraw(); !s.ShowsText(i18n.T("ink.stayed_on", 2)) {
+		t.Error("the toast does not name version 2")
+	}
+}
+
 func TestReaderOffersCheckInWhenAnItemStarts(t *testing.T) {
 	for presence, want := range map[attendance.Presence]bool{"": true, attendance.Present: false} {
 		s := readingAloneOnPhone(t)
