@@ -43,7 +43,7 @@ func (n *Notifier) Observe(now State) {
 	before, hasPrevious := n.previous, n.hasPrevious
 	n.previous, n.hasPrevious = now, true
 	if hasPrevious {
-		n.reportRecall(before, now)
+		n.reportReturnToPresenter(before, now)
 		n.reportVersions(before, now)
 		if now.Phase == meeting.Open && (before.Phase != now.Phase || before.CurrentItem != now.CurrentItem) && !now.IsConsole {
 			n.offerCheckIn()
@@ -54,16 +54,16 @@ func (n *Notifier) Observe(now State) {
 	}
 }
 
-// reportRecall says that the chair has moved everybody back to the presented page.
-func (n *Notifier) reportRecall(before, now State) {
+// reportReturnToPresenter shows a toast if the chair has moved all participants back to the presented page.
+func (n *Notifier) reportReturnToPresenter(before, now State) {
 	at := now.Presenting.Position
-	wasRecalled := at.Item != "" && at.Item == before.Presenting.Position.Item && now.ReturnToPresenterCount > before.ReturnToPresenterCount
-	if wasRecalled && !now.Presenting.UserIsPresenter && !now.CanReturnAllToPresenter {
+	wasMoved := at.Item != "" && at.Item == before.Presenting.Position.Item && now.ReturnToPresenterCount > before.ReturnToPresenterCount
+	if wasMoved && !now.Presenting.UserIsPresenter && !now.CanReturnAllToPresenter {
 		n.Shell.ShowToast(i18n.T("presenter.recalled", at.Place.Page))
 	}
 }
 
-// reportVersions says that the document was replaced, or that notes stayed on its old version. A narrow top bar has only
+// reportVersions shows a toast if the document was replaced, or if notes stayed on its old version. A narrow top bar has only
 // an icon for either.
 func (n *Notifier) reportVersions(before, now State) {
 	from, to := before.Position.Place, now.Position.Place
