@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/bar"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/ink"
@@ -60,4 +61,27 @@ type Reader interface {
 	PrivateStrokes() []ink.Stroke
 	// ShareToolWith makes a finger write in another reader exactly if it does in this one.
 	ShareToolWith(other Reader)
+}
+
+// PresenterStatusText tells the presenter what the audience currently sees. A title is cut to maxTitleRunes.
+func PresenterStatusText(v reader.View, maxTitleRunes int) string {
+	at := v.Presenting
+	switch {
+	case at.Position.IsZero():
+		return i18n.T("projector.no_page")
+	case at.PageTurnUnsent:
+		return i18n.T("presenter.unsent")
+	case v.CanTurnPageForAll:
+		return i18n.T("presenter.you")
+	}
+	return i18n.T("presenter.you_apart", PresentedTitle(at, maxTitleRunes), at.Position.Place.Page)
+}
+
+// ReaderTitle returns the title of the open document. The mark of an old version comes first, because a phone shows only the
+// first words.
+func ReaderTitle(v reader.View) string {
+	if v.HasNewerVersion {
+		return i18n.T("reader.old_title", v.Document.Title)
+	}
+	return v.Document.Title
 }

@@ -7,7 +7,6 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -32,7 +31,7 @@ func (r *Page) topBar() fyne.CanvasObject {
 	if r.isIndependent() {
 		back, middle = i18n.T("common.back"), bar.NewTitle(r.Title(), r.Title())
 	} else if v.Document.Title != "" {
-		title := bar.NewTitle(v.Document.Title, "").WithIcon(icons.ChevronDown)
+		title := bar.NewTitle(display.ReaderTitle(v), "").WithIcon(icons.ChevronDown)
 		middle, title.OnPress = title, func() { widget.ShowMenu(r.Shell.Window.Canvas(), r.documentsMenu(v.Position.Item)...) }
 	}
 	var items []bar.Item
@@ -84,11 +83,11 @@ func (r *Page) speakItem() bar.Item {
 // pageActions returns what is unusual about the current page, most important first. The menu has all of them.
 func (r *Page) pageActions() (items []widget.MenuItem) {
 	pen := r.annotator
-	if v := r.readerView; v.HasNewerVersion && v.IsAwayFromPresentedPage && !r.isIndependent() { // the return button hides the banner
+	if r.readerView.HasNewerVersion && r.hidesVersionBanner() && !r.isIndependent() {
 		items = append(items, widget.MenuItem{Icon: icons.FileDiff, Label: i18n.T("reader.open_new"), Run: r.openChanges})
 	}
 	if at := pen.positionOfOldVersionNotes(); !at.IsZero() {
-		items = append(items, widget.MenuItem{Icon: icons.Pencil, Label: i18n.T("ink.left_on", at.Place.Version), Run: func() { r.ShowArea(at, ink.Box{}) }})
+		items = append(items, widget.MenuItem{Icon: icons.NotebookPen, Label: i18n.T("ink.left_on", at.Place.Version), Run: func() { r.ShowArea(at, ink.Box{}) }})
 	}
 	if pen.hasHiddenNotes() {
 		items = append(items, widget.MenuItem{Icon: icons.PanelRight, Label: i18n.T("ink.in_margin"), Run: func() { pen.setMargin(true) }})
@@ -246,6 +245,11 @@ func (r *Page) buildPageMessage(low bool) fyne.CanvasObject {
 	return nil
 }
 
+// hidesVersionBanner reports whether a lasting notice about the meeting has the place of the banner for a new version.
+func (r *Page) hidesVersionBanner() bool {
+	return r.readerView.IsAwayFromPresentedPage || r.isLeftBehind() || r.meetingChanges.hasMeetingEnded(r.readerView.Phase)
+}
+
 func (r *Page) isLeftBehind() bool {
 	return r.readerView.ItemMovedOnTo != "" && !r.IsConsole() && !r.isIndependent()
 }
@@ -282,26 +286,15 @@ func (r *Page) newBackToPresenterButton(label string) *widget.Button {
 
 func (r *Page) backToPresenter() {
 	r.Reader.BackToPresenter(r.meetingID)
+	if r.panelCoversPage() {
+		r.togglePanel(noPanel)
+	}
 	r.Shell.Update()
 }
 
 func (r *Page) backToPresenterLabels() (long, short string) {
 	longKey, shortKey, args := r.readerView.BackToPresenterLabelKeys()
 	return i18n.T(longKey, args...), i18n.T(shortKey, args...)
-}
-
-// presenterStatusText tells the presenter what the audience currently sees.
-func presenterStatusText(v reader.View) string {
-	at := v.Presenting
-	switch {
-	case at.Position.IsZero():
-		return i18n.T("projector.no_page")
-	case at.PageTurnUnsent:
-		return i18n.T("presenter.unsent")
-	case v.CanTurnPageForAll:
-		return i18n.T("presenter.you")
-	}
-	return i18n.T("presenter.you_apart", display.PresentedTitle(at, maxBarTitleRunes), at.Position.Place.Page)
 }
 
 // withPanel shows the open panel beside the page, or instead of it in a narrow window.
@@ -359,7 +352,7 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	switch {
 	case v.Presenting.UserIsPresenter:
-		out = append(out, widget.NewBanner(widget.BannerInfo, presenterStatusText(v), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerInfo, display.PresenterStatusText(v, maxBarTitleRunes), "", nil))
 	case v.Presenting.PresenterName != "":
 		out = append(out, widget.NewText(i18n.T("presenter.is", v.Presenting.PresenterName), widget.StyleStrong))
 	default:

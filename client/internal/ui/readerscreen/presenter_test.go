@@ -8,6 +8,7 @@ import (
 
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/shared/domain/meeting"
@@ -88,7 +89,7 @@ func TestPresenterStatusText(t *testing.T) {
 		{"without the server", reader.View{Presenting: modifiedCopy(at, func(p *agenda.PresentationView) { p.PageTurnUnsent = true }), CanTurnPageForAll: true}, i18n.T("presenter.unsent")},
 		{"nothing yet", reader.View{Presenting: agenda.PresentationView{UserIsPresenter: true}}, i18n.T("projector.no_page")},
 	} {
-		if got := presenterStatusText(c.view); got != c.want {
+		if got := display.PresenterStatusText(c.view, maxBarTitleRunes); got != c.want {
 			t.Errorf("%s: %q, want %q", c.name, got, c.want)
 		}
 	}

@@ -236,6 +236,7 @@ func (r *Page) Close() {
 		r.Reader.LeaveReader(r.meetingID)
 		_ = r.Ink.SelectSharedLayer(r.meetingID, false) // only turning it on can fail
 	}
+	r.meetingChanges.toasts.HideVersionToast()
 	r.closeConsole()
 	r.pages.close()
 	r.documentFinder.Close()

@@ -25,7 +25,7 @@ func (c *meetingChangeTracker) observe(r *Page) {
 	}
 	v := r.readerView
 	c.toasts.Observe(readertoast.State{View: v, OldNotes: r.annotator.positionOfOldVersionNotes(),
-		CanShowLockBanner: r.canShowLockBanner(), IsConsole: r.IsConsole()})
+		CanShowLockBanner: r.canShowLockBanner(), HidesVersionBanner: r.hidesVersionBanner(), IsConsole: r.IsConsole()})
 	c.meetingWasOpen = c.meetingWasOpen || v.Phase == meeting.Open || v.Phase == meeting.Paused
 }
 

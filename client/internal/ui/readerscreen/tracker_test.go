@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/shared/domain/attendance"
@@ -65,5 +66,43 @@ func TestReaderOffersCheckInWhenAnItemStarts(t *testing.T) {
 		if s.Tap(i18n.T("attendance.i_am_here")); !s.HasRecordedCommand(meeting.RecordPresence{As: attendance.Present, Sitting: 2}) {
 			t.Errorf("commands: %q", s.Fake.RecordedCommands)
 		}
+	}
+}
+
+func TestOldVersionIsMarkedAndCanBeLeftUnderEveryNotice(t *testing.T) {
+	for name, change := range map[string]func(*reader.View){
+		"another page is presented": func(*reader.View) {},
+		"the next item has no page": func(v *reader.View) { v.IsAwayFromPresentedPage, v.ItemMovedOnTo = false, "3" },
+		"the meeting has ended":     func(v *reader.View) { v.IsAwayFromPresentedPage, v.Phase = false, meeting.Closed },
+	} {
+		s := readingAloneOnPhone(t)
+		change(&s.Fake.ReaderView)
+		s.Fake.ReaderView.HasNewerVersion = true
+		s.Redraw()
+		if s.HideToast(); !s.ShowsText(i18n.T("reader.old_title", s.Fake.ReaderView.Document.Title)) {
+			t.Errorf("%s: the title does not mark the old version", name)
+		}
+		if !s.TapIcon(i18n.T("reader.open_new")) || !s.HasRecordedCommand("newest") {
+			t.Errorf("%s: commands %q", name, s.Fake.RecordedCommands)
+		}
+	}
+}
+
+func TestReturnToPresenterClosesAPanelThatCoversThePage(t *testing.T) {
+	s := readingAloneOnPhone(t)
+	r := newPage(screensUnderTest(s), "m")
+	s.Push(r)
+	r.togglePanel(morePanel)
+	if r.backToPresenter(); r.openSidePanel != noPanel {
+		t.Error("the panel hides the presented page")
+	}
+}
+
+func TestVersionToastClosesWithTheReader(t *testing.T) {
+	s := readingAloneOnPhone(t)
+	s.Fake.ReaderView.HasNewerVersion = true
+	s.Redraw()
+	if s.Pop(); s.ShowsText(i18n.T("reader.replaced")) {
+		t.Error("the toast still offers to act on the closed reader")
 	}
 }

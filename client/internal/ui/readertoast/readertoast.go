@@ -20,7 +20,9 @@ type State struct {
 	OldNotes agenda.Position
 	// CanShowLockBanner is true if the window has space for the banner that says that all must stay on the presented page.
 	CanShowLockBanner bool
-	IsConsole         bool
+	// HidesVersionBanner is true if another notice has the place of the banner for a new version.
+	HidesVersionBanner bool
+	IsConsole          bool
 }
 
 // Notifier shows one toast for each change of a reader's state. All exported fields are required.
@@ -36,6 +38,8 @@ type Notifier struct {
 	hasPrevious bool
 	// awaitsOldNotes is set when the reader moves to a later version, because its notes may be matched only afterwards.
 	awaitsOldNotes bool
+	// versionToast is the text of the last toast whose button acts on the open document.
+	versionToast string
 }
 
 // Observe compares now with the state of the previous call. If several things changed, the last toast replaces the others.
@@ -69,13 +73,26 @@ func (n *Notifier) reportVersions(before, now State) {
 	from, to := before.Position.Place, now.Position.Place
 	if from.Document != to.Document || from.Version != to.Version {
 		n.awaitsOldNotes = from.Document == to.Document && to.Version > from.Version
-		n.Shell.HideToastWithText(i18n.T("reader.replaced"))
-	} else if now.HasNewerVersion && !before.HasNewerVersion && now.IsAwayFromPresentedPage { // otherwise a banner says it
-		n.Shell.ShowToastWithAction(i18n.T("reader.replaced"), i18n.T("reader.open_new"), n.OpenNewVersion)
+		n.HideVersionToast()
+	} else if now.HasNewerVersion && !before.HasNewerVersion && now.HidesVersionBanner {
+		n.showVersionToast(i18n.T("reader.replaced"), i18n.T("reader.open_new"), n.OpenNewVersion)
 	}
 	if at := now.OldNotes; n.awaitsOldNotes && !at.IsZero() {
 		n.awaitsOldNotes = false
-		n.Shell.ShowToastWithAction(i18n.T("ink.stayed_on", at.Place.Version), i18n.T("ink.show_old"), func() { n.ShowArea(at, ink.Box{}) })
+		n.showVersionToast(i18n.T("ink.stayed_on", at.Place.Version), i18n.T("ink.show_old"), func() { n.ShowArea(at, ink.Box{}) })
+	}
+}
+
+func (n *Notifier) showVersionToast(text, actionLabel string, action func()) {
+	n.versionToast = text
+	n.Shell.ShowToastWithAction(text, actionLabel, action)
+}
+
+// HideVersionToast removes a toast about the versions of the open document. Call it when the reader closes. It does nothing on
+// the zero value.
+func (n *Notifier) HideVersionToast() {
+	if n.versionToast != "" {
+		n.Shell.HideToastWithText(n.versionToast)
 	}
 }
 
