@@ -155,6 +155,16 @@ func TestEmailOfAnIssuedDocumentStatesItsSubject(t *testing.T) { // [O8]
 	f.wantLastEmail(": Thống kê quý I", "thay thế")
 }
 
+func TestEmailOfARestrictedDocumentWithholdsItsSubject(t *testing.T) { // [O8]
+	f := newOfficialFixture(t, servertest.New(t))
+	f.setAddresses()
+	report, today := meeting.OfficialRef{Type: official.Report, Item: "closed", Key: "figures"}, org.DateOf(f.room.Now())
+	f.configure(report, official.Settings{Subject: "Xem xét kỷ luật", Statistics: org.Period{From: today, Until: today}})
+	f.issue(report, 1)
+	f.wantEmails(servertest.Chair)
+	f.wantLastEmail("Báo cáo", "kỷ luật")
+}
+
 // searchOfficial returns the official documents that a search finds. The fake renderer finds "paper" in every PDF that
 // the server has generated.
 func (d *testDevice) searchOfficial() (out []string) {
