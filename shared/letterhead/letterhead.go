@@ -88,7 +88,7 @@ func Read(page protocol.PageText) (out Letterhead) {
 			continue
 		}
 		if kind, rest, ok := parseHeading(line); ok {
-			out.Kind, out.Subject = kind, strings.TrimSpace(rest+" "+subjectBelow(r, rows[i+1:]))
+			out.Kind, out.Subject = kindAndSubject(kind, rest, subjectBelow(r, rows[i+1:]))
 			break
 		}
 		if letterSubjectPattern().MatchString(line) && hasMotto(rows[:i]) {
@@ -160,6 +160,26 @@ func parseHeading(line string) (kind, rest string, ok bool) {
 		return prefix + kind, rest, isUpper(line) || kind == annex && (rest == "" || annexNumberPattern().FindString(rest) == rest)
 	}
 	return "", "", false
+}
+
+// qualifiers are words that offices add to the name of a kind, as in "BÁO CÁO TÓM TẮT". They contain no proper name.
+var qualifiers = []string{"công tác", "hành động", "hoạt động", "làm việc", "họp", "cuộc họp", "phiên họp", "kỳ họp", "hội nghị", "tóm tắt", "tổng hợp",
+	"tổng kết", "sơ kết", "kết quả", "kết luận", "giám sát", "kiểm tra", "thẩm định", "giải trình", "thuyết minh", "chuyên đề", "phối hợp",
+	"nghiệm thu", "bàn giao", "kiểm phiếu"}
+
+// kindAndSubject divides the rest of a heading's row between the kind and the subject that is printed below it. Unknown words
+// keep their capitals, because they may be names, and a dash separates them from a subject that starts a new phrase.
+func kindAndSubject(kind, rest, below string) (fullKind, subject string) {
+	if rest == "" || isUpper(below) || annexNumberPattern().FindString(rest) == rest {
+		return kind, strings.TrimSpace(rest + " " + below)
+	}
+	if i := slices.IndexFunc(qualifiers, func(q string) bool { return spells(rest, q) }); i >= 0 {
+		return kind + " " + qualifiers[i], below
+	}
+	if startsUpperOrDigit(below) {
+		rest += " -"
+	}
+	return kind, rest + " " + below
 }
 
 // spells reports whether words are a kind's name, with its accents or without any. Other accents make other words:

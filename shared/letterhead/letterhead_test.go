@@ -56,6 +56,11 @@ func TestRead(t *testing.T) {
 		{">Báo cáo này nêu kết quả theo\n>Quyết định số 5/QĐ-UBND", "", ""},
 		{"ỦY BAN NHÂN DÂN|\nPHƯỜNG AN PHÚ|\nSố: 12/KH-UBND|\nKẾ HOẠCH\nChăm lo Tết", "Kế hoạch", "Kế hoạch 12/KH-UBND: Chăm lo Tết"},
 		{"Số: 12/BC-|Độc lập - Tự do - Hạnh phúc\nBAO CAO\nQuý IV", "Báo cáo", "Báo cáo 12/BC: Quý IV"},
+		{"DỰ THẢO|\nCHƯƠNG TRÌNH CÔNG TÁC\nTháng 12", "Dự thảo Chương trình công tác", "Dự thảo Chương trình công tác: Tháng 12"},
+		{"Số: 3/BC-STC|\nBÁO CÁO TÓM TẮT\nVề dự toán", "Báo cáo tóm tắt", "Báo cáo tóm tắt 3/BC-STC về dự toán"},
+		{"DỰ ÁN CẦU AN PHÚ\nGiai đoạn 2", "Dự án", "Dự án: CẦU AN PHÚ - Giai đoạn 2"},
+		{"BÁO CÁO KẾT QUẢ\nTHU NGÂN SÁCH", "Báo cáo", "Báo cáo: KẾT QUẢ THU NGÂN SÁCH"},
+		{"Phụ lục II\nDanh mục", "Phụ lục", "Phụ lục II: Danh mục"},
 		{"BÁO CÁO", "Báo cáo", ""},
 		{"", "", ""},
 	} {
