@@ -70,14 +70,12 @@ func TitleWithUnit(title, unit string) string {
 	}
 	key := " " + UnitKey(title) + " "
 	has := func(words ...string) bool { return strings.Contains(key, " "+strings.Join(words, " ")+" ") }
-	words, unitKey := strings.Fields(unit), strings.Fields(UnitKey(unit))
+	unitKey := strings.Fields(UnitKey(unit))
 	if has(unitKey...) {
 		return title
 	}
-	for n := 1; n < len(words); n++ { // the title may end with the first words of the unit
-		if head := strings.Join(words[:len(words)-n], " "); strings.HasSuffix(key, " "+UnitKey(head)+" ") {
-			return title + strings.TrimPrefix(strings.Join(words, " "), strings.TrimRight(head, ",-– "))
-		}
+	if completed, ok := completeWithUnit(title, unit); ok {
+		return completed
 	}
 	const sharedWords = 4 // as in "ủy ban nhân dân": the title names the unit in other words
 	for i := 0; i+sharedWords <= len(unitKey); i++ {
@@ -94,6 +92,24 @@ func TitleWithUnit(title, unit string) string {
 		return title + ", " + unit
 	}
 	return title + " " + unit
+}
+
+// completeWithUnit finds the last of the comma-separated titles that ends with the first words of the unit, and appends the
+// unit's other words to it: "Trưởng phòng Kinh tế, Ủy viên UBND". ok is false if there is no such title.
+func completeWithUnit(titles, unit string) (completed string, ok bool) {
+	words := strings.Fields(unit)
+	for end := len(titles); end > 0; end = strings.LastIndex(titles[:end], ",") {
+		key := " " + UnitKey(titles[:end])
+		if end < len(titles) && strings.Contains(key, " uỷ ban") {
+			continue // a seat on the Committee is not a post in the unit
+		}
+		for n := len(words) - 1; n > 0; n-- {
+			if head := strings.Join(words[:n], " "); strings.HasSuffix(key, " "+UnitKey(head)) {
+				return titles[:end] + strings.TrimPrefix(strings.Join(words, " "), strings.TrimRight(head, ",-– ")) + titles[end:], true
+			}
+		}
+	}
+	return "", false
 }
 
 // isLocality reports whether the words of a UnitKey name a commune, ward, province, city or special zone.

@@ -60,6 +60,9 @@ func TestFullPositionNamesTheUnitOnce(t *testing.T) {
 		{"Đại biểu HĐND", "xã Tân Lập", "Đại biểu HĐND xã Tân Lập"},
 		{"Phó Chủ tịch HĐND", "tỉnh Lào Cai", "Phó Chủ tịch HĐND tỉnh Lào Cai"},
 		{"Chủ tịch Hội đồng quản trị", "Công ty An Phát", "Chủ tịch Hội đồng quản trị Công ty An Phát"},
+		{"Trưởng phòng, Ủy viên UBND", "Phòng Kinh tế", "Trưởng phòng Kinh tế, Ủy viên UBND"},
+		{"Ủy viên UBND, Trưởng phòng", "Phòng Kinh tế", "Ủy viên UBND, Trưởng phòng Kinh tế"},
+		{"Ủy viên Ủy ban, Chỉ huy trưởng", "Ban Chỉ huy Quân sự", "Ủy viên Ủy ban, Chỉ huy trưởng, Ban Chỉ huy Quân sự"},
 		{"", "Sở Y tế", "Sở Y tế"},
 	} {
 		if got := (Person{Position: c[0], Unit: c[1]}).FullPosition(); got != c[2] || org.TitleWithUnit(got, c[1]) != got {
