@@ -132,7 +132,7 @@ func cleanEntries(entries []entry) (out []entry) {
 		if e.Minutes > meeting.MaxMinutes {
 			e.Minutes = 0
 		}
-		e.Kind, e.Doubtful = kindOf(e.Title), e.Doubtful || heading().MatchString(e.Title) || logistics().MatchString(e.Title)
+		e.Kind, e.Doubtful = KindOf(e.Title), e.Doubtful || heading().MatchString(e.Title) || logistics().MatchString(e.Title)
 		out = append(out, e)
 	}
 	return out
@@ -159,20 +159,23 @@ var (
 	// logistics matches the parts of an invitation that are not about the agenda. Their sub-items are not items either.
 	logistics = pattern(`^(thời gian|địa điểm|thành phần|chủ trì|tổ chức thực hiện|ghi chú|lưu ý)(( và|,) (địa điểm|thành phần))*( (họp|tham dự|dự họp|mời|tổ chức))?\s*(:|$)`)
 
-	kindsByPrefix = []struct {
-		prefix func() *regexp.Regexp
-		kind   meeting.ItemKind
+	kindsByTitle = []struct {
+		title func() *regexp.Regexp
+		kind  meeting.ItemKind
 	}{
 		{pattern(`^(trình bày )?báo cáo`), meeting.ItemReport},
 		{pattern(`^(biểu quyết|bầu |bỏ phiếu)`), meeting.ItemVote},
 		{pattern(`^(thông qua|(trình bày )?tờ trình)`), meeting.ItemDecide},
 		{pattern(`^((phát biểu )?(khai mạc|bế mạc|kết luận)|tuyên bố lý do|chào cờ|ổn định tổ chức|đón tiếp)`), meeting.ItemOther},
+		{pattern(`nghị quyết.*chất vấn`), meeting.ItemDiscuss},
+		{pattern(`chất vấn`), meeting.ItemQuestions},
 	}
 )
 
-func kindOf(title string) meeting.ItemKind {
-	for _, k := range kindsByPrefix {
-		if k.prefix().MatchString(title) {
+// KindOf proposes the kind of an item from its title. The default is meeting.ItemDiscuss.
+func KindOf(title string) meeting.ItemKind {
+	for _, k := range kindsByTitle {
+		if k.title().MatchString(title) {
 			return k.kind
 		}
 	}

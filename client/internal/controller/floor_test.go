@@ -91,3 +91,25 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 		t.Errorf("the debate is %+v, want one speaker and the answered question", d)
 	}
 }
+
+func TestQuestionSentAheadDoesNotHoldUpTheRunningItem(t *testing.T) {
+	r := servertest.New(t)
+	secretary, delegate := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 2)
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.AddItem{ID: "ask", Type: meeting.ItemQuestions, Details: meeting.ItemDetails{Title: "Hỏi đáp"}}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.EnableQuestions{On: true}))
+	delegate.signIn(r, servertest.Delegate, false)
+	delegate.Device.OpenMeeting(m.id)
+	delegate.waitFor("questions", func() bool { return delegate.Speakers.Questions(m.id).CanAsk })
+	delegate.mustSucceed(delegate.Speakers.AskQuestion(m.id, "", delegate.Speakers.QuestionAddressees(m.id)[0].ID, "Bao giờ hoàn thành?"))
+	secretary.waitFor("the question", func() bool { return len(secretary.Speakers.Questions(m.id).Rows) == 1 })
+	if v := secretary.Chair.ConsoleView(m.id); v.NextStep.Kind == chair.StepChooseQuestion || v.Waiting.HasPeople() {
+		t.Errorf("the question holds up another item: %+v", v.Waiting)
+	}
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetItemState{Item: "ask", To: meeting.Running}))
+	secretary.waitFor("the question in its item", func() bool {
+		v := secretary.Chair.ConsoleView(m.id)
+		return v.NextStep.Kind == chair.StepChooseQuestion && v.Waiting.HasPeople()
+	})
+}

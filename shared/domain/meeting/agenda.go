@@ -20,7 +20,12 @@ const (
 	ItemDecide  ItemKind = "decide"
 	ItemVote    ItemKind = "vote"
 	ItemOther   ItemKind = "other"
+	// ItemQuestions is the time for formal questions (chất vấn). It accepts them before it starts; see State.ItemForQuestion.
+	ItemQuestions ItemKind = "questions"
 )
+
+// NeedsPreparation reports whether an item of this kind is expected to have a reporter and documents.
+func (k ItemKind) NeedsPreparation() bool { return k != ItemOther && k != ItemQuestions }
 
 // ItemDetails holds an item's title, responsible unit (department) and reporter. For a restricted item it appears only
 // in the item's stream.
@@ -244,7 +249,7 @@ func (d *decision) normalizeItemDetails(id ItemID, kind ItemKind, b ItemDetails,
 	if _, ok := d.state.People[b.Reporter]; b.Reporter != "" && !ok {
 		return b, newRefusal(NotFound, "reporter")
 	}
-	if !slices.Contains([]ItemKind{ItemReport, ItemDiscuss, ItemDecide, ItemVote, ItemOther}, kind) {
+	if !slices.Contains([]ItemKind{ItemReport, ItemDiscuss, ItemDecide, ItemVote, ItemQuestions, ItemOther}, kind) {
 		return b, newRefusal(Invalid, "type")
 	}
 	if minutes < 0 || minutes > MaxMinutes {

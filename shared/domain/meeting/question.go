@@ -15,7 +15,7 @@ type (
 	EnableQuestions struct {
 		On bool `json:"on"`
 	}
-	// AskQuestion asks a participant a formal question about the running item or an earlier one. The client chooses the ID.
+	// AskQuestion asks a participant a formal question, usually in the item from ItemForQuestion. The client chooses the ID.
 	// A secretary or the chair may set Person to enter the question of someone who asks aloud or on paper.
 	AskQuestion struct {
 		Item     ItemID           `json:"item"`
@@ -60,7 +60,7 @@ type (
 		To           PersonID         `json:"to"`
 		Text         string           `json:"text"`
 		AskedEarlier bool             `json:"asked_earlier,omitempty"`
-		Late         bool             `json:"late,omitempty"` // it arrived after its item
+		Late         bool             `json:"late,omitempty"` // it arrived while its item was not running
 	}
 	// QuestionStateSet changes the state of a question.
 	QuestionStateSet struct {
@@ -93,6 +93,26 @@ const (
 // AcceptsQuestions reports whether the meeting accepts questions.
 func (s State) AcceptsQuestions() bool {
 	return s.Questions == ToggleOn || s.Questions == "" && s.Address == Deputy
+}
+
+// IsForQuestions reports whether an item or its parent has the kind ItemQuestions.
+func (s State) IsForQuestions(id ItemID) bool {
+	return s.Items[id].Kind == ItemQuestions || s.Items[s.Items[id].Parent].Kind == ItemQuestions
+}
+
+// ItemForQuestion returns the item in which a new question is recorded: the first unrestricted item for questions that is still
+// to come and in which both people may speak, or else the running item. A question never leaves a restricted item (SPEC [C21]).
+func (s State) ItemForQuestion(asker, addressee PersonID) ItemID {
+	if s.Items[s.Current].Restricted || s.IsForQuestions(s.Current) {
+		return s.Current
+	}
+	for _, id := range s.Agenda {
+		if item := s.Items[id]; s.IsForQuestions(id) && !item.Restricted && !item.State.hasEnded() && !s.IsBareHeading(id) &&
+			s.maySpeak(asker, id) && s.maySpeak(addressee, id) {
+			return id
+		}
+	}
+	return s.Current
 }
 
 // ItemQuestion is a question and the item in which it is recorded.
@@ -150,10 +170,11 @@ func (d *decision) decideQuestionCommand(c Command) error {
 	return newRefusal(UnknownKind, c.Kind())
 }
 
-// requireItemOpenToQuestions also accepts an unrestricted item that has had its turn, because a command may have waited on a device.
+// requireItemOpenToQuestions also accepts an unrestricted item for questions, and one that has had its turn, because a
+// command may have waited on a device.
 func (d *decision) requireItemOpenToQuestions(id ItemID) error {
 	item, err := d.findItemVisibleToActor(id)
-	if err != nil || d.state.isSittingInProgress() && item.WasDiscussed() && !item.Restricted {
+	if err != nil || d.state.isSittingInProgress() && (item.WasDiscussed() || d.state.IsForQuestions(id)) && !item.Restricted {
 		return err
 	}
 	return d.requireRunningItem(id)

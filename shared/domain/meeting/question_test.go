@@ -236,3 +236,29 @@ func TestSpeechOfAnAbsentMemberIsReported(t *testing.T) {
 		t.Errorf("got %v", got)
 	}
 }
+
+func TestQuestionIsSentAheadToTheItemForQuestions(t *testing.T) { // [C21]
+	everybody := []meeting.PersonID{chair, viceChair, member, secretary}
+	for name, c := range map[string]struct {
+		by     meeting.PersonID
+		change meeting.Command
+		want   meeting.ItemID
+	}{
+		"it is still to come":            {secretary, meeting.EnableQuestions{On: true}, "ask"},
+		"it is a heading":                {secretary, meeting.AddItem{ID: "sub", Parent: "ask", Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: "Đất đai"}}, "sub"},
+		"it is restricted":               {secretary, meeting.SetAudience{ID: "ask", Restricted: true, Audience: everybody}, "alpha"},
+		"the running item is restricted": {secretary, meeting.SetAudience{ID: "alpha", Restricted: true, Audience: everybody}, "alpha"},
+		"it is postponed":                {chair, meeting.SetItemState{Item: "ask", To: meeting.Postponed, Reason: "Hết giờ"}, "alpha"},
+	} {
+		w := newOpenMeeting(t)
+		w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
+		w.mustDo(t, secretary, meeting.AddItem{ID: "ask", Type: meeting.ItemQuestions, Details: meeting.ItemDetails{Title: "Hỏi đáp"}})
+		w.mustDo(t, c.by, c.change)
+		got := w.state.ItemForQuestion(member, viceChair)
+		if got != c.want {
+			t.Errorf("%s: item %q, want %q", name, got, c.want)
+		}
+		w.mustDo(t, member, meeting.AskQuestion{Item: got, Question: "q", To: viceChair, Text: "Vì sao?", Sitting: 1})
+		w.mustDo(t, chair, meeting.CallQuestion{Item: "alpha", Question: "q"}) // the chair need not wait
+	}
+}

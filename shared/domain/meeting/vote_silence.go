@@ -11,10 +11,21 @@ func (p VotePlan) CountsSilenceAsConsent() bool {
 // DescribeRequiredVotes is like poll.Poll.DescribeRequiredVotes, but also warns if silence will count as consent.
 func (p VotePlan) DescribeRequiredVotes(roll poll.VoterRoll) poll.Phrase {
 	needs := p.Poll.DescribeRequiredVotes(roll)
+	if seats := p.DescribeSeats(); !seats.Empty() {
+		needs = poll.Phrase{Key: "vote.seats.needs", Args: []any{seats, needs}}
+	}
 	if !p.CountsSilenceAsConsent() || p.Until.IsZero() && p.Seconds == 0 {
 		return needs
 	}
 	return poll.Phrase{Key: "vote.silence.needs", Args: []any{needs, poll.Phrase{Key: "vote.silence.warning"}}}
+}
+
+// DescribeSeats says how many of its candidates an election chooses. It is empty for any other vote.
+func (p VotePlan) DescribeSeats() poll.Phrase {
+	if p.Kind != Election || p.Poll.Method != poll.ChooseMany {
+		return poll.Phrase{}
+	}
+	return poll.Phrase{Key: "vote.seats.count", Args: []any{max(1, p.Poll.Rule.Seats), len(p.Poll.Options)}}
 }
 
 // silentConsent returns the sorted voters whose silence counts as consent if the vote closes now. A person who can no

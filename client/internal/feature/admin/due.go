@@ -72,7 +72,7 @@ func (c meetingContext) checkLateDocuments(v MeetingEditorView) PublishProblem {
 func checkMissingReporters(v MeetingEditorView) PublishProblem {
 	out := PublishProblem{MessageKey: "desk.lacking_reporter"}
 	for _, i := range v.Items {
-		if i.CanReadDocuments && i.ReporterID == "" && i.Kind != meeting.ItemOther && i.State == meeting.Waiting {
+		if i.CanReadDocuments && i.ReporterID == "" && i.Kind.NeedsPreparation() && i.State == meeting.Waiting {
 			out.Count++
 			out.Items = append(out.Items, i.ID)
 		}

@@ -174,7 +174,7 @@ func checkItemDocumentsAndAudiences(items []agenda.ItemRow) (noDocuments, tinyAu
 	noDocuments = PublishProblem{MessageKey: "desk.lacking"}
 	tinyAudience = PublishProblem{MessageKey: "desk.lacking_audience"}
 	for _, i := range items {
-		if i.CanReadDocuments && len(i.Documents)+i.SubItemCount == 0 && i.Kind != meeting.ItemOther {
+		if i.CanReadDocuments && len(i.Documents)+i.SubItemCount == 0 && i.Kind.NeedsPreparation() {
 			noDocuments.Count++
 			noDocuments.Items = append(noDocuments.Items, i.ID)
 		}

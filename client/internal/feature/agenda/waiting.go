@@ -17,8 +17,8 @@ type WaitingForChair struct {
 	NextSpeaker                    string
 	// Questions counts the unanswered questions, and PresenterRequests the requests to present.
 	Questions, PresenterRequests int
-	// EarlierQuestions counts the questions that wait in other items. Questions includes them while an item is running.
-	EarlierQuestions int
+	// QuestionsElsewhere counts the questions that wait in other items. Questions includes them while an item is running.
+	QuestionsElsewhere int
 	// QuestionItem is the item of the oldest such question while no item is running, or "".
 	QuestionItem meeting.ItemID
 	// DraftConclusions counts the unapproved conclusions of all items. Guests counts the running item's guests who have
@@ -34,7 +34,7 @@ type WaitingForChair struct {
 
 // HasPeople reports whether anybody would lose their turn if the chair left the running item.
 func (w WaitingForChair) HasPeople() bool {
-	return w.RequestsToSpeak+w.Questions-w.EarlierQuestions+w.PresenterRequests > 0
+	return w.RequestsToSpeak+w.Questions-w.QuestionsElsewhere+w.PresenterRequests > 0
 }
 
 // WaitingForChair returns what waits for the user as the chair of this meeting.
@@ -48,7 +48,7 @@ func (c MeetingContext) WaitingForChair() WaitingForChair {
 	out.CountedItem, out.IsTallied = s.ItemBeingCounted()
 	if s.Current == "" {
 		if open := s.OpenQuestions(c.Me); len(open) > 0 {
-			out.EarlierQuestions, out.QuestionItem = len(open), open[0].Item
+			out.QuestionsElsewhere, out.QuestionItem = len(open), open[0].Item
 		}
 		return out
 	}
@@ -56,7 +56,7 @@ func (c MeetingContext) WaitingForChair() WaitingForChair {
 	queue := content.Floor.Requests
 	out.ItemNumber, out.RequestsToSpeak = s.ItemNumber(s.Current), len(queue)
 	out.Questions, out.PresenterRequests = len(s.OpenQuestions(c.Me)), len(content.PresenterRequests)
-	out.EarlierQuestions = max(0, out.Questions-content.Floor.CountOpenQuestions())
+	out.QuestionsElsewhere = max(0, out.Questions-content.Floor.CountOpenQuestions())
 	if len(queue) > 0 {
 		out.NextSpeaker = c.PersonName(queue[0].Person)
 	}

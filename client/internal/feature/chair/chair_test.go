@@ -295,13 +295,13 @@ func TestItemThatTookAQuestionTakesTheOthers(t *testing.T) {
 	if hasQuestions() {
 		t.Error("the questions hold up an item on another subject")
 	}
-	retitle := func(title string) {
-		m.MustExecute("van", meeting.ChangeItem{ID: second, Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: title}})
+	setKind := func(kind meeting.ItemKind) {
+		m.MustExecute("van", meeting.ChangeItem{ID: second, Type: kind, Details: meeting.ItemDetails{Title: "Hỏi đáp"}})
 	}
-	if retitle("Chất vấn và trả lời"); !hasQuestions() {
+	if setKind(meeting.ItemQuestions); !hasQuestions() {
 		t.Error("the item for questions passes over those that were sent ahead")
 	}
-	retitle("Thảo luận")
+	setKind(meeting.ItemDiscuss)
 	m.MustExecute("tuong", meeting.CallQuestion{Item: second, Question: "a"})
 	m.MustExecute("tuong", meeting.MarkQuestionAnswered{Item: second, Question: "a"})
 	if !hasQuestions() {

@@ -2,7 +2,6 @@ package chair
 
 import (
 	"slices"
-	"strings"
 
 	"phonghop/shared/domain/meeting"
 )
@@ -97,9 +96,11 @@ func (c meetingContext) itemProgress() itemProgress {
 	if queue := content.Floor.Requests; len(queue) > 0 {
 		p.nextSpeaker = queue[0].Person
 	}
-	// Open questions of other items count only in an item for questions: one that has had a question, or has that title.
-	takesQuestions := len(content.Floor.Questions) > 0 || strings.Contains(strings.ToLower(c.State.ItemDetails(id).Title), "chất vấn")
-	p.hasQuestions = takesQuestions && len(c.State.OpenQuestions(c.Me)) > 0
+	// Open questions of other items count only in an item for questions, or in one that has had a question.
+	takesQuestions := len(content.Floor.Questions) > 0 || c.State.IsForQuestions(id)
+	p.hasQuestions = takesQuestions && slices.ContainsFunc(c.State.OpenQuestions(c.Me), func(q meeting.ItemQuestion) bool {
+		return c.State.Items[q.Item].State != meeting.Waiting // its own item is still to come
+	})
 	p.isAnswering = slices.ContainsFunc(content.Floor.Questions, content.Floor.IsBeingAnswered)
 	_, revision := content.Conclusion()
 	p.isConcluded = revision > 0 && !p.hasDraft

@@ -25,8 +25,8 @@ type QuestionRow struct {
 	CanWithdraw      bool // the user may withdraw the question
 	CanStartAnswer   bool // the user may give the addressee the floor
 	CanSendAgain     bool // a refused question may be asked in the running item
-	// EarlierItem is the number of the item in which the question waits, or "" if that is the running item.
-	EarlierItem string
+	// OtherItem is the number of the item in which the question waits, or "" if that is the running item.
+	OtherItem string
 	// FormOfAddress is how the chair addresses the addressee.
 	FormOfAddress meeting.FormOfAddress
 }
@@ -84,14 +84,14 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 		if !isChair && !out.AsksForOthers && q.Asker != c.Me {
 			continue
 		}
-		var earlier string
+		var otherItem string
 		if q.Item != s.Current {
-			earlier = s.ItemNumber(q.Item)
+			otherItem = s.ItemNumber(q.Item)
 		}
 		asker, _ := s.Person(q.Asker)
 		to, _ := s.Person(q.To)
 		out.Rows = append(out.Rows, QuestionRow{ID: q.ID, Asker: agenda.PersonRowOf(asker), Addressee: agenda.PersonRowOf(to), Text: q.Text, State: q.State, FormOfAddress: formOfAddress(s, to),
-			EarlierItem: earlier, AskedByUser: q.Asker == c.Me, BeingAnswered: content.Floor.IsBeingAnswered(q.Question),
+			OtherItem: otherItem, AskedByUser: q.Asker == c.Me, BeingAnswered: content.Floor.IsBeingAnswered(q.Question),
 			IsUnsent:       agenda.HasUnsent(c, func(ask meeting.AskQuestion) bool { return ask.Question == q.ID }),
 			CanWithdraw:    c.WouldCommandChangeState(meeting.WithdrawQuestion{Item: s.Current, Question: q.ID}),
 			CanStartAnswer: isChair && c.WouldAcceptCommand(meeting.CallQuestion{Item: s.Current, Question: q.ID})})
@@ -99,14 +99,14 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 	return out
 }
 
-// QuestionAddressees lists the people who can be asked a question about the agenda item in progress. The person who
-// presents the item comes first. The list includes the user only if they may ask for others.
+// QuestionAddressees lists the people who can be asked a question now. The person who
+// presents the running item comes first. The list includes the user only if they may ask for others.
 func (svc *Service) QuestionAddressees(meetingID string) []device.PersonRow {
 	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	s := c.State
 	var out []device.PersonRow
 	for _, p := range c.Participants() {
-		if !p.HasRole(meeting.Projector) && (p.Person != c.Me || p.HasRole(meeting.Secretary)) && s.MaySeeItem(p.Person, s.Current) {
+		if !p.HasRole(meeting.Projector) && (p.Person != c.Me || p.HasRole(meeting.Secretary)) && s.MaySeeItem(p.Person, s.ItemForQuestion(c.Me, p.Person)) {
 			out = append(out, agenda.PersonRowOf(p))
 		}
 	}
@@ -114,11 +114,12 @@ func (svc *Service) QuestionAddressees(meetingID string) []device.PersonRow {
 	return out
 }
 
-// AskQuestion addresses a question about the running item to a person. An empty asker means the user.
+// AskQuestion addresses a question to a person, in the item from meeting.State.ItemForQuestion. An empty asker means the user.
 func (svc *Service) AskQuestion(meetingID string, asker, addressee meeting.PersonID, text string) error {
-	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
-		return meeting.AskQuestion{Item: i, Question: floor.QuestionID(uuid.NewString()), Person: asker, To: addressee, Text: text,
-			Sitting: len(svc.device.SessionView().Meetings[meetingID].Sittings)}
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(meeting.ItemID) meeting.Command {
+		c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+		return meeting.AskQuestion{Item: c.State.ItemForQuestion(cmp.Or(asker, c.Me), addressee), Question: floor.QuestionID(uuid.NewString()),
+			Person: asker, To: addressee, Text: text, Sitting: len(c.State.Sittings)}
 	})
 }
 

@@ -182,6 +182,7 @@ type VoteRow struct {
 	State            meeting.VoteState
 	CloseCause       meeting.CloseCause
 	Threshold        poll.Phrase
+	Seats            poll.Phrase // empty unless the vote is an election
 	Choices          []Choice
 	HasDeadline      bool
 	ClosesAt         time.Time // on the device's clock

@@ -223,7 +223,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 	out := VoteRow{VoteRef: ref, ItemNumber: c.State.ItemNumber(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, TemplateName: v.Plan.Template, Method: p.Method, Mode: p.Mode,
 		State: v.State, CloseCause: v.Cause, Threshold: c.InTerms(v.Plan.DescribeRequiredVotes(roll)), Choices: c.buildChoices(p.Options), TimeLimitSeconds: v.Plan.Seconds, VotedCount: v.Voted.Len(),
 		VoterCount: len(roll.Voters), Reason: v.Reason, BallotsReceived: status.view.BallotsReceived, UserManagesVote: c.userManagesVote(v), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
-	out.Order, out.DeadlineUncertain = v.Order, c.isDeadlineUncertain(v)
+	out.Order, out.DeadlineUncertain, out.Seats = v.Order, c.isDeadlineUncertain(v), v.Plan.DescribeSeats()
 	here, isKnown := status.view, status.loaded && out.UserManagesVote && !v.Plan.Manual // others are not told who is connected
 	absent := roll.Absent
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {

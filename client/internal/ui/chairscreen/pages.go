@@ -212,7 +212,7 @@ func (s *Screen) confirmEndSitting() {
 }
 
 func (s *Screen) confirmCloseMeeting() {
-	s.shell.Confirm(s.withWaitingPeople(closeMeetingConfirmation(s.view.Items, s.view.Waiting.EarlierQuestions)), func() { s.closePagesAndShowResult(s.services.Chair.SubmitForSitting(s.meetingID, meeting.Close{})) })
+	s.shell.Confirm(s.withWaitingPeople(closeMeetingConfirmation(s.view.Items, s.view.Waiting.QuestionsElsewhere)), func() { s.closePagesAndShowResult(s.services.Chair.SubmitForSitting(s.meetingID, meeting.Close{})) })
 }
 
 func (s *Screen) presenterCandidates() []device.PersonRow {

@@ -129,7 +129,7 @@ func (s *Screen) stepConfirmation(step chair.Step) widget.Confirmation {
 	q := widget.Confirmation{Title: nextStepButtonLabel(step) + "?", YesLabel: nextStepButtonLabel(step), NoLabel: i18n.T("common.cancel")}
 	switch step.Kind {
 	case chair.StepCloseMeeting:
-		return closeMeetingConfirmation(s.view.Items, s.view.Waiting.EarlierQuestions)
+		return closeMeetingConfirmation(s.view.Items, s.view.Waiting.QuestionsElsewhere)
 	case chair.StepPublishMeeting:
 		q.Title = i18n.T("desk.publish_ask")
 	}

@@ -33,7 +33,7 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	}
 	if item, ok := s.findItem(w.QuestionItem); ok && v.Phase == meeting.Open && item.State == meeting.Done {
 		id, hint := s.itemForWaitingQuestions(item)
-		add(true, true, icons.MessageSquareText, i18n.T("question.waiting", w.EarlierQuestions), func() { s.openItem(id) })
+		add(true, true, icons.MessageSquareText, i18n.T("question.waiting", w.QuestionsElsewhere), func() { s.openItem(id) })
 		rows[len(rows)-1].Subtitle = hint
 	}
 	if item, ok := s.findItem(w.CountedItem); ok && !item.IsCurrent {
@@ -146,7 +146,7 @@ func (s *Screen) waitingPeopleText() string {
 		return ""
 	}
 	lines := []string{i18n.T("waiting.in_item", w.ItemNumber)}
-	w.Questions -= w.EarlierQuestions
+	w.Questions -= w.QuestionsElsewhere
 	for _, e := range waitingbar.Entries(w, 0) {
 		if e.Kind <= waitingbar.PresenterRequests {
 			lines = append(lines, e.Label())

@@ -90,7 +90,7 @@ func TestScriptIsWrittenOnTheItemPageAndShownWhileTheItemRuns(t *testing.T) {
 func TestQuestionStillWaitsWhenNoItemRuns(t *testing.T) {
 	v := viewOfMeetingInProgress()
 	v.CurrentItem, v.Items[1].IsCurrent, v.Items[1].State = "", false, meeting.Done
-	v.Waiting = agenda.WaitingForChair{Meeting: "m", EarlierQuestions: 1, QuestionItem: "i2"}
+	v.Waiting = agenda.WaitingForChair{Meeting: "m", QuestionsElsewhere: 1, QuestionItem: "i2"}
 	runWithConsole(t, v, func(t *testing.T, _ *fakeConsoleServices, _ *Screen, on fyne.Canvas) {
 		if !showsTextContaining(on, i18n.T("chair.reopen_for_questions", 2)) {
 			t.Error("the chair is not told of the question")

@@ -33,8 +33,8 @@ func questionPreviewText(text string) string {
 }
 
 func questionOrigin(q speakers.QuestionRow) string {
-	if q.EarlierItem != "" {
-		return i18n.T("question.from_to_earlier", q.Asker.Name, q.Addressee.Name, q.EarlierItem)
+	if q.OtherItem != "" {
+		return i18n.T("question.from_to_in_item", q.Asker.Name, q.Addressee.Name, q.OtherItem)
 	}
 	return i18n.T("question.from_to", q.Asker.Name, q.Addressee.Name)
 }
@@ -92,7 +92,7 @@ func (c *Section) openQuestion(id floor.QuestionID) {
 		} else if q.CanStartAnswer {
 			objects = append(objects, widget.NewButton(i18n.T("question.call", AddressedName(q.FormOfAddress, q.Addressee)), widget.ButtonFilled, func() { c.closePagesAndShowResult(c.service.StartAnsweringQuestion(c.meetingID, id)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand))
 		}
-		if q.EarlierItem == "" {
+		if q.OtherItem == "" {
 			objects = append(objects, widget.NewButton(i18n.T("question.settle"), settle, func() {
 				c.closePagesAndShowResult(c.submit(meeting.MarkQuestionAnswered{Item: c.view.Item, Question: id}))
 			}).WithIcon(icons.Check))

@@ -124,6 +124,9 @@ func (c *ChairPanel) statusBanners() (out []fyne.CanvasObject) {
 // voteSummary returns the status of a vote in one line.
 func voteSummary(vote votes.VoteRow) string {
 	parts := []string{i18n.T("vote.mode." + string(vote.Mode))}
+	if !vote.Seats.Empty() {
+		parts = append(parts, translatePhrase(vote.Seats))
+	}
 	if vote.IsManual {
 		parts = append(parts, resultview.ManualMethodLabel(vote.Mode))
 	}

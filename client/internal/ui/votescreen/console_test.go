@@ -264,12 +264,12 @@ func TestSecretaryPreparesVote(t *testing.T) {
 	tapButton(t, canvas, "common.save")
 	wantCalls(t, o.calls) // nothing is sent without candidates
 	fields = findAll[*input.TextField](canvas)
-	fields[1].SetText("An")
-	fields[2].SetText("Bình")
-	fields[3].SetText("3")
+	fields[1].SetText("3") // the seats come before the candidates
+	fields[2].SetText("An")
+	fields[3].SetText("Bình")
 	tapButton(t, canvas, "common.save")
 	wantCalls(t, o.calls) // nothing is sent if there are more seats than candidates
-	findAll[*input.TextField](canvas)[3].SetText("1")
+	findAll[*input.TextField](canvas)[1].SetText("1")
 	tapButton(t, canvas, "common.save")
 	wantCalls(t, o.calls, `prepare i2  election secret "Bầu đại biểu" [An Bình] 1 0`)
 }

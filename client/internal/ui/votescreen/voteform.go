@@ -108,6 +108,9 @@ func (v *voteForm) rebuild() {
 	}
 	v.body.RebuildIfChanged(v.rebuildCounter, func() fyne.CanvasObject {
 		objects := append([]fyne.CanvasObject{v.templateSection(), v.kindSection()}, v.ruleSection()...)
+		if v.form.Template.IsElection() { // above the candidates, whose list may fill the window
+			objects = append(objects, v.seatCountField)
+		}
 		if v.form.Template.NeedsOptions() {
 			objects = append(objects, widget.NewText(i18n.T("vote.desk.options"), widget.StyleSecondary))
 			if v.form.Template.IsAboutPeople() {
@@ -117,9 +120,6 @@ func (v *voteForm) rebuild() {
 				objects = append(objects, o)
 			}
 			objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("vote.desk.more_options"), widget.ButtonTinted, func() { v.addOption(""); v.rebuild() }).WithIcon(icons.Plus)))
-		}
-		if v.form.Template.IsElection() {
-			objects = append(objects, v.seatCountField)
 		}
 		var conduct []fyne.CanvasObject
 		if v.form.Template.IsWrittenOpinion() {
@@ -265,6 +265,7 @@ func (v *voteForm) save() {
 		n, err := strconv.Atoi(strings.TrimSpace(v.seatCountField.Text()))
 		if err != nil || n < 1 || n > len(f.Options) {
 			v.seatCountField.SetError(i18n.T("vote.desk.seats_range"))
+			pane.Focus(v.seatCountField, v.seatCountField.Focusable())
 			v.page.Refresh()
 			return
 		}

@@ -48,6 +48,7 @@ type itemEvent struct {
 	// askedEarlier marks a question from an earlier sitting.
 	askedEarlier bool
 	arrivedLate  bool // see Question.ArrivedLate
+	arrivedEarly bool // the question was sent for an item that was still to come
 	vote         meeting.VoteID
 	change       *AgendaChange
 	wasCalled    bool // the entry is placed at the time when the question was called
@@ -248,7 +249,11 @@ func (b *meetingRecordBuilder) placeQuestion(item meeting.ItemID, id floor.Quest
 	h, f := b.item(item), b.state.Contents[item].Floor
 	q, _ := f.Question(id)
 	question := next
-	question.question, question.arrivedLate, question.wasCalled = id, q.State == floor.Asked && item != b.state.Current, q.State == floor.CalledForAnswer
+	question.question, question.wasCalled = id, q.State == floor.CalledForAnswer
+	if q.State == floor.Asked && item != b.state.Current {
+		question.arrivedEarly = b.state.IsForQuestions(item) && b.state.Items[item].State != meeting.Done
+		question.arrivedLate = !question.arrivedEarly
+	}
 	for _, other := range b.items { // the question may have moved
 		if slices.ContainsFunc(other.entries, func(x itemEvent) bool { return x.question == id && x.sitting != next.sitting }) {
 			question.askedEarlier = true
@@ -334,7 +339,7 @@ func (b *meetingRecordBuilder) outcome(id meeting.ItemID) Outcome {
 // does not count.
 func (b *meetingRecordBuilder) wasTreated(id meeting.ItemID) bool {
 	h := b.item(id)
-	hasContent := len(b.state.Secretariat[id].Notes) > 0 || slices.ContainsFunc(h.entries, func(e itemEvent) bool { return e.change == nil && e.sitting > 0 })
+	hasContent := len(b.state.Secretariat[id].Notes) > 0 || slices.ContainsFunc(h.entries, func(e itemEvent) bool { return e.change == nil && e.sitting > 0 && !e.arrivedEarly })
 	return len(h.sittingNumbers) > 0 && (hasContent || b.state.Items[id].TimeSpent >= meeting.TimeToCorrectWrongAgendaItem)
 }
 

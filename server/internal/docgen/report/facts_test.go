@@ -308,6 +308,14 @@ func TestDocumentsStateProgressOfAgendaItem(t *testing.T) {
 			s.at(25, 8, 0).mustExecute(chairman, openSitting(), setItem("fee", meeting.Running), meeting.MarkQuestionAnswered{Item: "fee", Question: "q"})
 		}, []string{"minutes: , ngày 25 tháng 11 năm 2026\nBIÊN BẢN", "minutes: chưa được trả lời", "minutes: Ngoài các buổi họp:\nLấy ý kiến",
 			"minutes: Tại buổi 2:\n- Chất vấn đã nêu trước buổi này", "minutes: Câu hỏi được trả lời"}},
+		"a question that was sent ahead is not answered": {func(s *meetingScript) {
+			s.sendQuestionAhead()
+			s.mustExecute(chairman, setItem("ask", meeting.Running), setItem("ask", meeting.Done))
+		}, []string{"minutes: Nội dung 3. Hỏi đáp\n- ", "minutes: “Khi nào thu?”. Câu hỏi chưa được trả lời"}},
+		"the item for questions is opened by mistake": {func(s *meetingScript) {
+			s.sendQuestionAhead()
+			s.mustExecute(chairman, setItem("ask", meeting.Running), setItem("road", meeting.Running))
+		}, []string{"minutes: Câu hỏi chưa được trả lời tại buổi họp.\nNội dung này chưa được đưa ra xem xét"}},
 		"a question is answered during a later item": {func(s *meetingScript) {
 			s.open(sevenMembers...).mustExecute(chairman, meeting.EnableQuestions{On: true})
 			s.mustExecute("m4", meeting.AskQuestion{Item: "fee", Question: "q", To: "m3", Text: "Khi nào thu?"})

@@ -86,7 +86,9 @@ func (m *randomMeeting) step() {
 		}
 	case "question":
 		id := floor.QuestionID(m.uniqueText("question"))
-		_ = m.tryCommand(person.Person, meeting.AskQuestion{Item: m.state.Current, Question: id, To: m.anyMember().Person, Text: string(id)})
+		to := m.anyMember().Person
+		_ = m.tryCommand(person.Person, meeting.AskQuestion{Item: m.state.ItemForQuestion(person.Person, to), Question: id, To: to, Text: string(id),
+			Sitting: len(m.state.Sittings)})
 		_ = m.tryCommand(pick(m, chair, guest), meeting.CallQuestion{Item: m.state.Current, Question: id})
 	case "vote":
 		m.holdVote(pick(m, item, m.state.Current, m.state.Current))
@@ -170,6 +172,7 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 		m.translate = func() func(string, ...any) string { return translate }
 		m.mustExecute(secretary, meeting.EnableQuestions{On: true}, meeting.AddItem{ID: "staff", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "restricted-title"},
 			Restricted: true, Audience: []meeting.PersonID{secretary, chairman, deputy, "m3"}})
+		m.mustExecute(secretary, meeting.ChangeItem{ID: "road", Type: meeting.ItemQuestions, Details: m.state.ItemDetails("road")})
 		m.add(meeting.Participant{Person: "office", Name: "Phan Văn Định", Order: 19, Roles: []meeting.Role{meeting.Secretary}}) // outranks the secretary who takes the notes
 		m.at(24, 7, 50).checkIn(sevenMembers[pick(m, 0, 1, 4):]...)
 		m.openOrEndSitting()

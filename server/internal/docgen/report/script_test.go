@@ -287,3 +287,10 @@ func sampleScript(t *testing.T) *meetingScript {
 	s.at(24, 11, 30).mustExecute("minh", meeting.Close{})
 	return s
 }
+
+// sendQuestionAhead opens the meeting, and asks a question for the new item "ask" while another item is running.
+func (s *meetingScript) sendQuestionAhead() {
+	s.mustExecute(secretary, meeting.AddItem{ID: "ask", Type: meeting.ItemQuestions, Details: meeting.ItemDetails{Title: "Hỏi đáp"}})
+	s.open(sevenMembers...).mustExecute(chairman, meeting.EnableQuestions{On: true})
+	s.mustExecute("m4", meeting.AskQuestion{Item: s.state.ItemForQuestion("m4", "m3"), Question: "q", To: "m3", Text: "Khi nào thu?", Sitting: 1})
+}

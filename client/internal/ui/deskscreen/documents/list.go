@@ -120,7 +120,7 @@ func (d *Section) MissingCell(i agenda.ItemRow) table.Cell {
 	case !d.meeting.View.CanEdit || !i.CanReadDocuments:
 	case request.Overdue:
 		return table.ChipCell(i18n.T("desk.overdue_short"), widget.ChipNegative)
-	case len(i.Documents)+len(uploads)+len(request.AwaitingReview)+i.SubItemCount == 0 && i.Kind != meeting.ItemOther:
+	case len(i.Documents)+len(uploads)+len(request.AwaitingReview)+i.SubItemCount == 0 && i.Kind.NeedsPreparation():
 		return table.ChipCell(i18n.T("desk.no_document"), widget.ChipWaiting)
 	}
 	return table.Cell{}

@@ -98,7 +98,7 @@ func TestQuickAddKeepsFocusForNextItem(t *testing.T) {
 			b.Fake.View.Items = append(b.Fake.View.Items, desktest.SampleItem(title, "1", title, "", 0))
 			b.PressEnter()
 		}
-		b.AssertCalls("add Khai mạc|||discuss|0|false|[]", "add Bế mạc|||discuss|0|false|[]")
+		b.AssertCalls("add Khai mạc|||other|0|false|[]", "add Bế mạc|||other|0|false|[]")
 	})
 }
 
@@ -132,5 +132,20 @@ func TestRefusedPasteKeepsPageOpen(t *testing.T) {
 		if b.Host.Stack.Depth() != 1 || !b.ShowsText(i18n.Refusal("too_many")) || len(b.Fake.RecordedCalls) != 1 {
 			t.Errorf("depth %d, calls %q", b.Host.Stack.Depth(), b.Fake.RecordedCalls)
 		}
+	})
+}
+
+func TestKindOfANewItemFollowsItsTitleUntilItIsChosen(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		for _, choice := range []string{"", "desk.kind_report"} {
+			b.UI.openNewItem()
+			if choice != "" {
+				b.OpenDropDown(i18n.T("desk.item_kind"))
+				b.PickOption(i18n.T(choice))
+			}
+			b.TextFieldAt(0).SetText("Phiên chất vấn")
+			b.PressButton(i18n.T("common.add"))
+		}
+		b.AssertCalls("add Phiên chất vấn|||questions|0|false|[]", "add Phiên chất vấn|||report|0|false|[]")
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/agendatext"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/deskui"
@@ -22,10 +23,10 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-var itemKinds = []meeting.ItemKind{meeting.ItemReport, meeting.ItemDiscuss, meeting.ItemDecide, meeting.ItemVote, meeting.ItemOther}
+var itemKinds = []meeting.ItemKind{meeting.ItemReport, meeting.ItemDiscuss, meeting.ItemDecide, meeting.ItemVote, meeting.ItemQuestions, meeting.ItemOther}
 
 func itemKindLabels() []string {
-	return []string{i18n.T("desk.kind_report"), i18n.T("desk.kind_discuss"), i18n.T("desk.kind_decide"), i18n.T("desk.kind_vote"), i18n.T("desk.kind_other")}
+	return []string{i18n.T("desk.kind_report"), i18n.T("desk.kind_discuss"), i18n.T("desk.kind_decide"), i18n.T("desk.kind_vote"), i18n.T("question.title"), i18n.T("desk.kind_other")}
 }
 
 // itemFields holds the fields of the agenda item form.
@@ -188,6 +189,9 @@ func (ed *Editor) addSubItem(parent agenda.ItemRow) {
 
 func (ed *Editor) openNewItemForm(f admin.ItemForm, title string) {
 	x := newItemFields(ed, "", f)
+	if f.Parent == "" {
+		x.proposeKindFromTitle()
+	}
 	x.form.Save = func() error {
 		if _, err := ed.addItem(x.readFormValues()); err != nil {
 			return err
@@ -197,6 +201,18 @@ func (ed *Editor) openNewItemForm(f admin.ItemForm, title string) {
 		return nil
 	}
 	x.form.Open(title, i18n.T("common.add"), x.objects()...)
+}
+
+// proposeKindFromTitle makes the kind follow the title, until the user chooses another kind.
+func (x *itemFields) proposeKindFromTitle() {
+	proposed, onChanged := x.kind.Selected(), x.title.Field.OnChanged
+	x.title.Field.OnChanged = func(typed string) {
+		if x.kind.Selected() == proposed {
+			proposed = slices.Index(itemKinds, agendatext.KindOf(x.title.Value()))
+			x.kind.SetSelected(proposed)
+		}
+		onChanged(typed)
+	}
 }
 
 // editItem opens the autosaving form of an item.

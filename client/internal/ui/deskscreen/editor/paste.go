@@ -70,12 +70,13 @@ func (a *agendaView) newQuickAddField() *input.TextField {
 	f.SetText(a.quickAddText)
 	f.OnChanged = func(typed string) { a.quickAddText = typed }
 	f.OnSubmitted = func(typed string) {
-		item := admin.ItemForm{Kind: meeting.ItemDiscuss}
+		var item admin.ItemForm
 		if problem := cleanInto(&item.Title, typed, 1, meeting.MaxTitle); problem != "" {
 			f.SetError(problem)
 			a.content.Refresh()
 			return
 		}
+		item.Kind = agendatext.KindOf(item.Title)
 		_, err := a.addItem(item)
 		if err == nil {
 			f.SetText("")
