@@ -100,11 +100,11 @@ func completeWithUnit(titles, unit string) (completed string, ok bool) {
 	words := strings.Fields(unit)
 	for end := len(titles); end > 0; end = strings.LastIndex(titles[:end], ",") {
 		key := " " + UnitKey(titles[:end])
-		if end < len(titles) && strings.Contains(key, " uỷ ban") {
-			continue // a seat on the Committee is not a post in the unit
+		if end < len(titles) && !strings.HasSuffix(key, " trưởng phòng") && !strings.HasSuffix(key, " trưởng ban") {
+			continue // any other earlier title is usually held elsewhere, such as in the Party
 		}
 		for n := len(words) - 1; n > 0; n-- {
-			if head := strings.Join(words[:n], " "); strings.HasSuffix(key, " "+UnitKey(head)) {
+			if head := strings.Join(words[:n], " "); UnitKey(head) != "uỷ" && strings.HasSuffix(key, " "+UnitKey(head)) { // not "Đảng ủy"
 				return titles[:end] + strings.TrimPrefix(strings.Join(words, " "), strings.TrimRight(head, ",-– ")) + titles[end:], true
 			}
 		}

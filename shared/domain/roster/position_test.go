@@ -63,6 +63,8 @@ func TestFullPositionNamesTheUnitOnce(t *testing.T) {
 		{"Trưởng phòng, Ủy viên UBND", "Phòng Kinh tế", "Trưởng phòng Kinh tế, Ủy viên UBND"},
 		{"Ủy viên UBND, Trưởng phòng", "Phòng Kinh tế", "Ủy viên UBND, Trưởng phòng Kinh tế"},
 		{"Ủy viên Ủy ban, Chỉ huy trưởng", "Ban Chỉ huy Quân sự", "Ủy viên Ủy ban, Chỉ huy trưởng, Ban Chỉ huy Quân sự"},
+		{"Phó Bí thư Đảng ủy, Chủ tịch", "Ủy ban nhân dân xã Tân Lập", "Phó Bí thư Đảng ủy, Chủ tịch Ủy ban nhân dân xã Tân Lập"},
+		{"Bí thư Đảng ủy", "Ủy ban nhân dân tỉnh", "Bí thư Đảng ủy Ủy ban nhân dân tỉnh"},
 		{"", "Sở Y tế", "Sở Y tế"},
 	} {
 		if got := (Person{Position: c[0], Unit: c[1]}).FullPosition(); got != c[2] || org.TitleWithUnit(got, c[1]) != got {
