@@ -258,3 +258,16 @@ func TestUnnumberedOpeningAndClosingRowsAreItemsOfTheirOwn(t *testing.T) {
 		t.Errorf("sub-items = %v, want %v", got, want)
 	}
 }
+
+func TestItemThatOnlyMentionsQuestionsIsNotForThem(t *testing.T) {
+	for title, want := range map[string]meeting.ItemKind{
+		"Chất vấn và trả lời chất vấn":                     meeting.ItemQuestions,
+		"HĐND thảo luận, chất vấn tại hội trường":          meeting.ItemQuestions,
+		"Thảo luận báo cáo thực hiện lời hứa sau chất vấn": meeting.ItemDiscuss,
+		"Thông qua Nghị quyết về chất vấn":                 meeting.ItemDecide,
+	} {
+		if got := KindOf(title); got != want {
+			t.Errorf("%s: %q, want %q", title, got, want)
+		}
+	}
+}

@@ -81,7 +81,7 @@ type AgendaItem struct {
 	ID       string `json:"id"`
 	Number   string `json:"number" doc:"As displayed, such as \"1\" or \"7a\"."`
 	Parent   string `json:"parent,omitempty" doc:"The ID of the parent item."`
-	Kind     string `json:"kind" enum:"report,discuss,decide,vote,other"`
+	Kind     string `json:"kind" enum:"report,discuss,decide,vote,questions,other"`
 	Title    string `json:"title"`
 	Unit     string `json:"unit,omitempty" doc:"The name of the unit that prepares the item."`
 	Reporter string `json:"reporter,omitempty" doc:"The ID of a person."`
@@ -229,7 +229,7 @@ type NewParticipant struct {
 type NewAgendaItem struct {
 	ID       string `json:"id" pattern:"^[A-Za-z0-9_-]{1,64}$" doc:"Chosen by the caller; unique within the meeting."`
 	Parent   string `json:"parent,omitempty" doc:"The ID of an earlier item."`
-	Kind     string `json:"kind,omitempty" enum:"report,discuss,decide,vote,other" doc:"The default is report."`
+	Kind     string `json:"kind,omitempty" enum:"report,discuss,decide,vote,questions,other" doc:"The default is report."`
 	Title    string `json:"title" minLength:"1" maxLength:"500"`
 	Unit     string `json:"unit,omitempty" doc:"The name of the unit that prepares the item."`
 	Reporter string `json:"reporter,omitempty" doc:"The ID of a participant."`

@@ -39,7 +39,7 @@ type Question struct {
 	AskedEarlier bool `json:"asked_earlier,omitempty"`
 	// Entered means that a secretary or the chair entered the question for the asker.
 	Entered bool `json:"entered,omitempty"`
-	// Late means that the question arrived while its item was not running, so it may have been written before Since.
+	// Late means that the question arrived after its item, so it was written before Since.
 	Late bool `json:"late,omitempty"`
 	// AnsweredAt is when the question was marked as answered, or zero.
 	AnsweredAt time.Time `json:"answered_at,omitzero"`

@@ -60,7 +60,7 @@ type (
 		To           PersonID         `json:"to"`
 		Text         string           `json:"text"`
 		AskedEarlier bool             `json:"asked_earlier,omitempty"`
-		Late         bool             `json:"late,omitempty"` // it arrived while its item was not running
+		Late         bool             `json:"late,omitempty"` // it arrived after its item
 	}
 	// QuestionStateSet changes the state of a question.
 	QuestionStateSet struct {
@@ -100,19 +100,29 @@ func (s State) IsForQuestions(id ItemID) bool {
 	return s.Items[id].Kind == ItemQuestions || s.Items[s.Items[id].Parent].Kind == ItemQuestions
 }
 
-// ItemForQuestion returns the item in which a new question is recorded: the first unrestricted item for questions that is still
-// to come and in which both people may speak, or else the running item. A question never leaves a restricted item (SPEC [C21]).
+// ItemForQuestion returns the item in which a new question is recorded. That is an unrestricted item for questions that is still
+// to come and in which both people may speak: the first one whose reporter is the addressee, or else the first one. It is the
+// running item if there is none, or if the running item is itself for questions or is restricted (SPEC [C21]).
 func (s State) ItemForQuestion(asker, addressee PersonID) ItemID {
 	if s.Items[s.Current].Restricted || s.IsForQuestions(s.Current) {
 		return s.Current
 	}
+	var first ItemID
 	for _, id := range s.Agenda {
 		if item := s.Items[id]; s.IsForQuestions(id) && !item.Restricted && !item.State.hasEnded() && !s.IsBareHeading(id) &&
 			s.maySpeak(asker, id) && s.maySpeak(addressee, id) {
-			return id
+			if item.Details.Reporter == addressee {
+				return id
+			}
+			first = cmp.Or(first, id)
 		}
 	}
-	return s.Current
+	return cmp.Or(first, s.Current)
+}
+
+// isLateForQuestion reports whether an item is neither running nor an unfinished item for questions.
+func (s State) isLateForQuestion(id ItemID) bool {
+	return id != s.Current && (!s.IsForQuestions(id) || s.Items[id].State == Done)
 }
 
 // ItemQuestion is a question and the item in which it is recorded.
@@ -209,7 +219,7 @@ func (d *decision) askQuestion(c AskQuestion) error {
 	case f.CountQuestionsBy(asker) >= floor.MaxQuestionsPerPerson || f.CountOpenQuestions() >= floor.MaxQuestions:
 		return newRefusal(TooMany, "questions")
 	}
-	d.emit(c.Item, QuestionAsked{Question: c.Question, Asker: asker, To: c.To, Text: body, Late: c.Item != d.state.Current})
+	d.emit(c.Item, QuestionAsked{Question: c.Question, Asker: asker, To: c.To, Text: body, Late: d.state.isLateForQuestion(c.Item)})
 	return nil
 }
 

@@ -246,6 +246,7 @@ func TestQuestionIsSentAheadToTheItemForQuestions(t *testing.T) { // [C21]
 	}{
 		"it is still to come":            {secretary, meeting.EnableQuestions{On: true}, "ask"},
 		"it is a heading":                {secretary, meeting.AddItem{ID: "sub", Parent: "ask", Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: "Đất đai"}}, "sub"},
+		"the addressee has another one":  {secretary, meeting.AddItem{ID: "own", Type: meeting.ItemQuestions, Details: meeting.ItemDetails{Title: "Y tế", Reporter: viceChair}}, "own"},
 		"it is restricted":               {secretary, meeting.SetAudience{ID: "ask", Restricted: true, Audience: everybody}, "alpha"},
 		"the running item is restricted": {secretary, meeting.SetAudience{ID: "alpha", Restricted: true, Audience: everybody}, "alpha"},
 		"it is postponed":                {chair, meeting.SetItemState{Item: "ask", To: meeting.Postponed, Reason: "Hết giờ"}, "alpha"},
@@ -259,6 +260,9 @@ func TestQuestionIsSentAheadToTheItemForQuestions(t *testing.T) { // [C21]
 			t.Errorf("%s: item %q, want %q", name, got, c.want)
 		}
 		w.mustDo(t, member, meeting.AskQuestion{Item: got, Question: "q", To: viceChair, Text: "Vì sao?", Sitting: 1})
+		if w.state.OpenQuestions(chair)[0].Late {
+			t.Errorf("%s: the question is late", name)
+		}
 		w.mustDo(t, chair, meeting.CallQuestion{Item: "alpha", Question: "q"}) // the chair need not wait
 	}
 }

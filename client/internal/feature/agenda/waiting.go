@@ -19,7 +19,7 @@ type WaitingForChair struct {
 	Questions, PresenterRequests int
 	// QuestionsElsewhere counts the questions that wait in other items. Questions includes them while an item is running.
 	QuestionsElsewhere int
-	// QuestionItem is the item of the oldest such question while no item is running, or "".
+	// QuestionItem is the finished item with the oldest such question while no item is running, or "".
 	QuestionItem meeting.ItemID
 	// DraftConclusions counts the unapproved conclusions of all items. Guests counts the running item's guests who have
 	// not been called in.
@@ -47,8 +47,10 @@ func (c MeetingContext) WaitingForChair() WaitingForChair {
 	out.DraftConclusions = len(c.ItemsWithDraftConclusion())
 	out.CountedItem, out.IsTallied = s.ItemBeingCounted()
 	if s.Current == "" {
-		if open := s.OpenQuestions(c.Me); len(open) > 0 {
-			out.QuestionsElsewhere, out.QuestionItem = len(open), open[0].Item
+		for _, q := range s.OpenQuestions(c.Me) {
+			if out.QuestionsElsewhere++; out.QuestionItem == "" && s.Items[q.Item].State == meeting.Done {
+				out.QuestionItem = q.Item
+			}
 		}
 		return out
 	}

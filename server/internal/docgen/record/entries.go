@@ -86,7 +86,7 @@ func (b *meetingRecordBuilder) question(item meeting.ItemID, e itemEvent) *Quest
 		return nil
 	}
 	return &Question{ID: string(q.ID), Asker: b.personAt(e.sitting, q.Asker), Addressee: b.personAt(e.sitting, q.To), Text: q.Text,
-		AskedEarlier: e.askedEarlier, ArrivedLate: e.arrivedLate, Answered: q.State != floor.Asked}
+		AskedEarlier: e.askedEarlier, ArrivedEarly: e.arrivedEarly, ArrivedLate: e.arrivedLate, Answered: q.State != floor.Asked}
 }
 
 // vote returns a vote, or nil if it has not been announced or cancelled yet.

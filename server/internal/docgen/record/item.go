@@ -48,7 +48,7 @@ type itemEvent struct {
 	// askedEarlier marks a question from an earlier sitting.
 	askedEarlier bool
 	arrivedLate  bool // see Question.ArrivedLate
-	arrivedEarly bool // the question was sent for an item that was still to come
+	arrivedEarly bool // see Question.ArrivedEarly
 	vote         meeting.VoteID
 	change       *AgendaChange
 	wasCalled    bool // the entry is placed at the time when the question was called
@@ -251,8 +251,7 @@ func (b *meetingRecordBuilder) placeQuestion(item meeting.ItemID, id floor.Quest
 	question := next
 	question.question, question.wasCalled = id, q.State == floor.CalledForAnswer
 	if q.State == floor.Asked && item != b.state.Current {
-		question.arrivedEarly = b.state.IsForQuestions(item) && b.state.Items[item].State != meeting.Done
-		question.arrivedLate = !question.arrivedEarly
+		question.arrivedEarly, question.arrivedLate = !q.Late, q.Late
 	}
 	for _, other := range b.items { // the question may have moved
 		if slices.ContainsFunc(other.entries, func(x itemEvent) bool { return x.question == id && x.sitting != next.sitting }) {

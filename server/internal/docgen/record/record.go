@@ -200,6 +200,8 @@ type Question struct {
 	Text             string
 	// AskedEarlier is true if the question is from an earlier sitting, so the asker need not be present.
 	AskedEarlier bool
+	// ArrivedEarly is true if the question was sent for an item that was still to come, and was not called in that sitting.
+	ArrivedEarly bool
 	// ArrivedLate is true if the question reached the server when its item was no longer running.
 	ArrivedLate bool
 	// Answered is true if the chair marked it as answered or the addressee got the floor for it.

@@ -311,7 +311,7 @@ func TestDocumentsStateProgressOfAgendaItem(t *testing.T) {
 		"a question that was sent ahead is not answered": {func(s *meetingScript) {
 			s.sendQuestionAhead()
 			s.mustExecute(chairman, setItem("ask", meeting.Running), setItem("ask", meeting.Done))
-		}, []string{"minutes: Nội dung 3. Hỏi đáp\n- ", "minutes: “Khi nào thu?”. Câu hỏi chưa được trả lời"}},
+		}, []string{"minutes: Nội dung 3. Hỏi đáp\n- ", "minutes: gửi trước chất vấn đối với", "minutes: “Khi nào thu?”. Câu hỏi chưa được trả lời"}},
 		"the item for questions is opened by mistake": {func(s *meetingScript) {
 			s.sendQuestionAhead()
 			s.mustExecute(chairman, setItem("ask", meeting.Running), setItem("road", meeting.Running))

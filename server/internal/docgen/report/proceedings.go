@@ -193,6 +193,9 @@ func punctuate(text string) string {
 
 func (s MeetingData) questionText(q record.Question) string {
 	text := fmt.Sprintf("- %s chất vấn %s: “%s”.", s.capitalizedNameWithHonorific(q.Asker), s.nameWithHonorific(q.Addressee), q.Text)
+	if q.ArrivedEarly {
+		text = fmt.Sprintf("- %s gửi trước chất vấn đối với %s: “%s”.", s.capitalizedNameWithHonorific(q.Asker), s.nameWithHonorific(q.Addressee), q.Text)
+	}
 	if q.AskedEarlier {
 		text = fmt.Sprintf("- Chất vấn đã nêu trước buổi này của %s đối với %s: “%s”.", s.nameWithHonorific(q.Asker), s.nameWithHonorific(q.Addressee), q.Text)
 	}
