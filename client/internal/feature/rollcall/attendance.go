@@ -127,8 +127,9 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 	}
 	out.Title, out.Quorum = c.State.Title, QuorumForAttendanceList(c)
 	out.HasSitting = len(c.State.Sittings) > 0
-	out.CanRecordAttendance = c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.MayCheckIn(c.Me, c.CalendarTime())
-	if c.State.People[c.Me].HasRole(meeting.Secretary) && !out.CanRecordAttendance && c.State.Phase == meeting.Published {
+	isSecretary := c.State.People[c.Me].HasRole(meeting.Secretary)
+	out.CanRecordAttendance = isSecretary && c.State.MayCheckIn(c.Me, c.CalendarTime())
+	if isSecretary && !out.CanRecordAttendance && c.State.Phase == meeting.Published {
 		out.OpensAt = c.State.Starts.Add(-meeting.CheckInWindow)
 	}
 	out.CanStartNext = out.CanRecordAttendance && agenda.SittingJustEnded(c.State, c.Now)
@@ -143,7 +144,7 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 			out.SittingNumber, due, sheet = n, c.State.ArrivalDeadline(), c.State.RollCall(n)
 		}
 	}
-	people := invitees.Get(c.View.Memo, c.ID, inviteesInput{c.ForPeople(), out.CanRecordAttendance})
+	people := invitees.Get(c.View.Memo, c.ID, inviteesInput{c.ForPeople(), isSecretary})
 	list := attendees.Get(c.View.Memo, c.ID, attendeesInput{people, sheet, due, sitting.Started, sitting.Ended})
 	out.Rows, out.StandInCount, out.OtherAttendeeCount = list.Rows, list.StandInCount, list.OtherAttendeeCount
 	return out

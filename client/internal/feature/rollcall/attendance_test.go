@@ -1,6 +1,7 @@
 package rollcall
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -82,6 +83,21 @@ func TestMemberWithAStandInIsNotExpected(t *testing.T) {
 	for _, r := range attendanceView(agenda.NewMeetingContext(m.View("van"), "m", m.Now)).Rows {
 		if r.IsExpected() == (r.ID == "ngan") {
 			t.Errorf("%s is expected: %t", r.ID, r.IsExpected())
+		}
+	}
+}
+
+func TestOnlyTheSecretarySeesAReasonAlsoAfterTheMeeting(t *testing.T) {
+	m := agendatest.New(t)
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("ngan", meeting.GiveRSVP{Person: "ngan", Reply: meeting.Absent, Reason: "Đi tập huấn"})
+	for _, step := range []meeting.Command{meeting.OpenSitting{}, meeting.Close{}} {
+		m.MustExecute("tuong", step)
+		for who, want := range map[meeting.PersonID]bool{"van": true, "tuong": false} {
+			rows := attendanceView(agenda.NewMeetingContext(m.View(who), "m", agendatest.CommandTime)).Rows
+			if got := slices.ContainsFunc(rows, func(r Attendee) bool { return r.InvitationResponse.Reason != "" }); got != want {
+				t.Errorf("after %s, %s sees the reason: %t", step.Kind(), who, got)
+			}
 		}
 	}
 }

@@ -41,11 +41,17 @@ func AddresseesText(all []protocol.Addressee, mail bool) string {
 
 // DeliveryText lists the e-mails of an issued document by state. It is empty if none was queued.
 func DeliveryText(all []protocol.Addressee) (text string) {
-	for _, s := range [][2]string{{protocol.EmailSent, "issuing.email_sent"}, {protocol.EmailWaiting, "issuing.email_waiting"},
-		{protocol.EmailRefused, "issuing.email_refused"}, {"", "issuing.email_none"}} {
-		if count, names := namesOf(all, func(a protocol.Addressee) bool { return a.Email == s[0] }); count > 0 && (s[0] != "" || text != "") {
-			text = i18n.Join("\n", text, i18n.T(s[1], count, names))
+	add := func(key string, matches func(protocol.Addressee) bool) {
+		if count, names := namesOf(all, matches); count > 0 {
+			text = i18n.Join("\n", text, i18n.T(key, count, names))
 		}
+	}
+	add("issuing.email_sent", func(a protocol.Addressee) bool { return a.Email == protocol.EmailSent })
+	add("issuing.email_waiting", func(a protocol.Addressee) bool { return a.Email == protocol.EmailWaiting })
+	add("issuing.email_refused", func(a protocol.Addressee) bool { return a.Email == protocol.EmailRefused })
+	if text != "" {
+		add("issuing.email_none", func(a protocol.Addressee) bool { return a.Email == "" && a.HasAddress })
+		add("issuing.email_missing", func(a protocol.Addressee) bool { return a.Email == "" && !a.HasAddress })
 	}
 	return text
 }

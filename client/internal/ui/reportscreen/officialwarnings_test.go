@@ -66,9 +66,11 @@ func TestIssuingNamesTheAddresseesAndThenTheirEmails(t *testing.T) {
 			t.Errorf("the question lacks %q", want)
 		}
 	}
-	fake.Addressees = []protocol.Addressee{{Name: "An", Email: protocol.EmailSent}, {Name: "Bình", Email: protocol.EmailRefused}, {Name: "Chi"}}
+	fake.Addressees = []protocol.Addressee{{Name: "An", Email: protocol.EmailSent}, {Name: "Bình", Email: protocol.EmailRefused}, {Name: "Chi"},
+		{Name: "Dũng", HasAddress: true}}
 	press(s, "issuing.issue_and_mail")
 	expectText(s, i18n.T("issuing.email_sent", 1, "An"))
 	expectText(s, i18n.T("issuing.email_refused", 1, "Bình"))
-	expectText(s, i18n.T("issuing.email_none", 1, "Chi"))
+	expectText(s, i18n.T("issuing.email_missing", 1, "Chi"))
+	expectText(s, i18n.T("issuing.email_none", 1, "Dũng"))
 }
