@@ -73,3 +73,13 @@ func TestProposalReusesTheUnitsOfAPastedStaffList(t *testing.T) {
 		t.Errorf("got %+v", s.Units)
 	}
 }
+
+func TestChairmanReceivesWhatIsAddressedToTheirBodysUnit(t *testing.T) { // [O9]
+	s := confirm(t, org.State{}, Office{Level: Commune, Place: "Tân Lập", Chairman: "son", CouncilChairman: "binh"})
+	s.Bodies["group"] = org.Body{ID: "group", Unit: CommitteeUnit, Members: []org.Membership{{Person: "mai", Role: org.Chairman}}}
+	for unit, want := range map[org.UnitID]string{CommitteeUnit: "[son]", CouncilUnit: "[binh]", OfficeUnit: "[]"} {
+		if got := fmt.Sprint(s.AccountsOf(org.Recipient{Unit: unit}, "2027-01-04")); got != want {
+			t.Errorf("%s: %s, want %s", unit, got, want)
+		}
+	}
+}

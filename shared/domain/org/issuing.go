@@ -140,7 +140,8 @@ func hasLostTitle(positions []Position, title string, day Date) bool {
 }
 
 // AccountsOf returns who receives a document for a recipient on a day: the person, the body's members, or the
-// administrators of the unit and those who hold a position in the unit itself. It does not know a meeting's participants.
+// administrators of the unit and those who hold a position in the unit itself. The unit of the Committee or of a Council also
+// includes that body's Chairman, whom a staff list often gives no unit. It does not know a meeting's participants.
 func (s State) AccountsOf(r Recipient, day Date) []PersonID {
 	out := append([]PersonID{r.Person}, s.Units[r.Unit].Admins...)
 	for _, m := range s.MembersOn(r.Body, day) {
@@ -151,7 +152,22 @@ func (s State) AccountsOf(r Recipient, day Date) []PersonID {
 			out = append(out, p.Person)
 		}
 	}
-	return filter(out, func(id PersonID) bool { return id != "" })
+	return filter(append(out, s.chairmenOfUnit(r.Unit, day)...), func(id PersonID) bool { return id != "" })
+}
+
+// chairmenOfUnit leaves out bodies such as a steering group, which belong to a unit but do not head it.
+func (s State) chairmenOfUnit(unit UnitID, day Date) (out []PersonID) {
+	for _, b := range s.SortedBodies() {
+		if unit == "" || b.Unit != unit || b.Dissolved || !b.IsCouncil && !b.IssuesForOtherMeetings {
+			continue
+		}
+		for _, m := range s.MembersOn(b.ID, day) {
+			if m.Role == Chairman {
+				out = append(out, m.Person)
+			}
+		}
+	}
+	return out
 }
 
 // Equal reports whether two values are the same.

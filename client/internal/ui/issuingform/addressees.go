@@ -2,6 +2,8 @@ package issuingform
 
 import (
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -37,6 +39,20 @@ func AddresseesText(all []protocol.Addressee, mail bool) string {
 		text += "\n" + i18n.T("issuing.email_missing", missing, names)
 	}
 	return text
+}
+
+// UnreachedText names the units and bodies among the recipients that have no account on a day. It is empty if there are none.
+func UnreachedText(room roster.State, value org.Issuing, day org.Date) string {
+	var names string
+	for _, r := range value.Recipients {
+		if !r.Participants && len(room.Org.AccountsOf(r, day)) == 0 {
+			names = i18n.Join("; ", names, recipientName(room, r))
+		}
+	}
+	if names == "" {
+		return ""
+	}
+	return i18n.T("issuing.unreached", names)
 }
 
 // DeliveryText lists the e-mails of an issued document by state. It is empty if none was queued.

@@ -11,11 +11,13 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/issuingform"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/officialtext"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/protocol"
 )
 
@@ -243,7 +245,8 @@ func (v *document) confirmIssue(mail bool) {
 	if changed {
 		help = i18n.Join("\n\n", help, i18n.T("issuing.issue_changed"))
 	}
-	help = i18n.Join("\n\n", help, issuingform.AddresseesText(v.view.Addressees, mail), i18n.T("issuing.issue_help"))
+	unreached := issuingform.UnreachedText(v.Official.Office(), v.view.Issuing, org.DateOf(clock.Now()))
+	help = i18n.Join("\n\n", help, issuingform.AddresseesText(v.view.Addressees, mail), unreached, i18n.T("issuing.issue_help"))
 	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("issuing.issue_ask"), HelpText: help, YesLabel: label, NoLabel: i18n.T("common.cancel")},
 		func() { v.Official.Issue(t, mail, changed, v.startRequest("issuing.busy")) })
 }

@@ -169,7 +169,7 @@ func (t *Text) Complete(fills []string) ([]pades.Overlay, official.Anchors, erro
 
 func (t *Text) checkHead() error {
 	if t.issuer != "" && !strings.HasSuffix(letters(t.issuer), letters(t.form.Letterhead.Name...)) {
-		return &Refusal{protocol.CodeTextIssuer, excerpt(strings.ToUpper(t.issuer), "")}
+		return &Refusal{protocol.CodeTextIssuer, shorten(strings.ToUpper(t.issuer))}
 	}
 	if t.number == nil || t.form.Symbol == "" {
 		return nil

@@ -143,9 +143,15 @@ func blanksIn(before, s, after string) [][]int {
 
 // excerpt returns the end of before and the start of after, to show a person a place in a text.
 func excerpt(before, after string) string {
-	const wordsBefore, wordsAfter, maxRunes = 6, 5, 120
+	const wordsBefore, wordsAfter = 6, 5
 	left, right := strings.Fields(before), strings.Fields(dots.ReplaceAllString(after, "…"))
-	all := []rune(strings.Join(slices.Concat(left[max(0, len(left)-wordsBefore):], right[:min(len(right), wordsAfter)]), " "))
+	return shorten(strings.Join(slices.Concat(left[max(0, len(left)-wordsBefore):], right[:min(len(right), wordsAfter)]), " "))
+}
+
+// shorten limits a text that a refusal quotes.
+func shorten(s string) string {
+	const maxRunes = 120
+	all := []rune(s)
 	return string(all[:min(len(all), maxRunes)])
 }
 
