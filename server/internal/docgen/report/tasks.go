@@ -99,13 +99,13 @@ func partyName(p task.Party) string {
 
 // summary states how many tasks are open, overdue and awaiting confirmation.
 func (t TaskList) summary(all []taskRow) string {
-	open, late, judge := 0, 0, 0
+	open, late, submitted := 0, 0, 0
 	for _, e := range all {
 		switch {
 		case e.IsFinished():
 			continue
 		case e.State == task.Submitted:
-			judge++
+			submitted++
 		case e.isOverdue():
 			late++
 		}
@@ -116,11 +116,15 @@ func (t TaskList) summary(all []taskRow) string {
 		return fmt.Sprintf("Đến %s, các việc đều đã kết thúc (%d việc).", today, len(all))
 	}
 	out := fmt.Sprintf("Đến %s, có %d việc chưa kết thúc", today, open)
+	var subsets []string
 	if late > 0 {
-		out += fmt.Sprintf(", trong đó %d việc quá hạn", late)
+		subsets = append(subsets, fmt.Sprintf("%d việc quá hạn", late))
 	}
-	if judge > 0 {
-		out += fmt.Sprintf("; %d việc đã báo cáo hoàn thành, chờ xác nhận", judge)
+	if submitted > 0 {
+		subsets = append(subsets, fmt.Sprintf("%d việc đã báo cáo hoàn thành, chờ xác nhận", submitted))
+	}
+	if len(subsets) > 0 {
+		out += ", trong đó " + strings.Join(subsets, " và ")
 	}
 	if finished := len(all) - open; finished > 0 {
 		out += fmt.Sprintf(". Ngoài ra, %d việc đã kết thúc", finished)

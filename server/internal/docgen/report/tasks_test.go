@@ -3,6 +3,7 @@ package report
 import (
 	"bytes"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -51,7 +52,7 @@ func TestTasksAsAWorkbook(t *testing.T) {
 	got := strings.Join(all, "\n")
 	last := -1
 	for _, want := range []string{
-		"có 4 việc chưa kết thúc, trong đó 1 việc quá hạn; 1 việc đã báo cáo hoàn thành, chờ xác nhận. Ngoài ra, 2 việc đã kết thúc.",
+		"có 4 việc chưa kết thúc, trong đó 1 việc quá hạn và 1 việc đã báo cáo hoàn thành, chờ xác nhận. Ngoài ra, 2 việc đã kết thúc.",
 		"1|Hoàn thiện phương án", "05/03/2027|Quá hạn 3 ngày làm việc|",
 		"2|Báo cáo tiến độ giải ngân|Lê Quốc Bình|Sở Tài chính||Nguyễn Văn Minh|10/02/2027|04/03/2027|Đã báo cáo hoàn thành, chờ xác nhận|Thông báo kết luận số 45/TB-VP",
 		"3|Xây dựng kế hoạch", "|Sở Nội vụ|", "|12/03/2027|Đang thực hiện; xin gia hạn đến 26/03/2027|",
@@ -90,6 +91,14 @@ func TestReportThatIsOnlyAFile(t *testing.T) {
 	list := sampleTasks()
 	list.Reports = map[task.ID]task.HistoryStep{"t": {At: list.Now, Files: []task.File{{Name: "a.pdf"}}}}
 	if got := list.reportText("t"); got != ". Báo cáo ngày 10/03/2027: gửi bằng tệp đính kèm." {
+		t.Error(got)
+	}
+}
+
+func TestSubmittedTasksAreCountedAmongTheOpenOnes(t *testing.T) {
+	list := sampleTasks()
+	list.All = slices.DeleteFunc(list.All, func(x task.Task) bool { return x.State != task.Submitted })
+	if got := list.summary(list.rows()); !strings.Contains(got, "có 1 việc chưa kết thúc, trong đó 1 việc đã báo cáo") {
 		t.Error(got)
 	}
 }
