@@ -2,6 +2,7 @@ package official
 
 import (
 	"cmp"
+	"slices"
 
 	"phonghop/shared/domain/org"
 )
@@ -54,7 +55,7 @@ func (o Office) Propose(s org.State) org.Change {
 	addUnit := func(id, parent org.UnitID, name string, superior []string, lines ...string) org.UnitID {
 		u := s.Units[id]
 		for _, known := range append([]string{name}, o.shortNames(id)...) {
-			if found := s.UnitsNamed(known); u.ID == "" && len(found) == 1 && (known == name || s.Units[found[0]].Parent == "") {
+			if found := s.UnitsNamed(known); u.ID == "" && len(found) == 1 && (known == name || slices.Contains([]org.UnitID{"", parent}, s.Units[found[0]].Parent)) {
 				u = s.Units[found[0]]
 			}
 		}
@@ -90,7 +91,8 @@ func (o Office) Propose(s org.State) org.Change {
 // shortNames returns the names under which a staff list may have brought in a proposed unit.
 func (o Office) shortNames(id org.UnitID) (out []string) {
 	names := map[org.UnitID][]string{CommitteeUnit: {"UBND", "Ủy ban nhân dân"}, CouncilUnit: {"HĐND", "Hội đồng nhân dân"},
-		OfficeUnit: {"Văn phòng HĐND và UBND", "Văn phòng HĐND-UBND", "Văn phòng UBND", "Văn phòng"}}
+		OfficeUnit:        {"Văn phòng HĐND và UBND", "Văn phòng HĐND-UBND", "Văn phòng UBND", "Văn phòng"},
+		CouncilOfficeUnit: {"Văn phòng Đoàn ĐBQH và HĐND", "Văn phòng Đoàn đại biểu Quốc hội và HĐND", "Văn phòng Đoàn ĐBQH-HĐND", "Văn phòng HĐND"}}
 	for _, name := range names[id] {
 		out = append(out, name+" "+o.Level.Noun()+" "+o.Place, name+" "+o.Level.Noun(), name)
 	}

@@ -83,3 +83,12 @@ func TestChairmanReceivesWhatIsAddressedToTheirBodysUnit(t *testing.T) { // [O9]
 		}
 	}
 }
+
+func TestProposalReusesBothOfficesOfACity(t *testing.T) {
+	for _, name := range []string{"Văn phòng Đoàn ĐBQH và HĐND", "Văn phòng Đoàn đại biểu Quốc hội và Hội đồng nhân dân thành phố", "Văn phòng HĐND"} {
+		s := org.State{Units: map[org.UnitID]org.Unit{"u": {ID: "u", Name: "UBND thành phố"}, "v": {ID: "v", Parent: "u", Name: "Văn phòng"}, "w": {ID: "w", Name: name}}}
+		if s = confirm(t, s, Office{Level: City, Place: "Hải Lam"}); len(s.Units) != 4 || !s.Units["v"].IsIssuer() || !s.Units["w"].IsIssuer() {
+			t.Errorf("%s: got %+v", name, s.Units)
+		}
+	}
+}
