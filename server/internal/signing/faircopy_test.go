@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -102,6 +103,25 @@ func TestDraftMustAgreeWithTheRecord(t *testing.T) { // [O16]
 		_, _, err := own.Complete(nil)
 		if err = cmp.Or(own.CheckSameWords(adopted), err); (err == nil) != (c.want == "") || !strings.HasPrefix(fmt.Sprint(err), c.want) {
 			t.Errorf("%s: %v, want %q", name, err, c.want)
+		}
+	}
+}
+
+// The fonts of these drafts state their style only in the descriptor, not in the name.
+func TestFilledBlankHasTheStyleAndSizeOfItsLine(t *testing.T) { // [O16]
+	for _, isItalic := range []bool{false, true} {
+		file := draftResolution(t, func(d *decree30.Document) {
+			d.Body[1] = decree30.Text{Runs: []decree30.Run{{Text: "Xét Tờ trình ngày … tháng 12 năm 2026./.", Italic: isItalic}}}
+			if d.FontSize = 13; isItalic {
+				d.FontSize = 14
+			}
+		})
+		overlays, _, err := faircopy.Read(extractPages(t, file), councilForm).Complete([]string{"28"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !slices.ContainsFunc(overlays[0].Texts, func(x pades.Text) bool { return x.Text == "28" && x.Italic == isItalic && (x.Size == 14) == isItalic }) {
+			t.Errorf("italic at 14 points: %t, but drawn as %+v", isItalic, overlays[0].Texts)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package faircopy
 import (
 	"cmp"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 
@@ -82,7 +83,7 @@ func (l *layout) cover(a area) { l.draw(a.page, []pades.Rect{l.rect(a)}) }
 
 // write draws one line of text in the middle of an area.
 func (l *layout) write(a area, t pades.Text) {
-	t.Rect, t.Size = l.rect(a.padded(0, (lineHeight-a.height)/2)), fontSize
+	t.Rect, t.Size = l.rect(a.padded(0, (lineHeight-a.height)/2)), cmp.Or(t.Size, fontSize)
 	l.draw(a.page, nil, t)
 }
 
@@ -165,9 +166,15 @@ func (l *layout) fillBlanks(fills []string) error {
 			return &Refusal{protocol.CodeTextNoSpace, excerpt("", filled[i])}
 		}
 		l.cover(a)
-		l.write(a, pades.Text{Text: filled[i], Bold: l.body[i].isBold, Italic: l.body[i].isItalic})
+		l.write(a, pades.Text{Text: filled[i], Size: l.body[i].fontSize(), Bold: l.body[i].isBold, Italic: l.body[i].isItalic})
 	}
 	return nil
+}
+
+// fontSize returns the size in points, of the two that Decree 30/2020 allows for the body, that is closer to the word's own.
+func (w *word) fontSize() float64 {
+	const heightPerPoint = 1.107 // the ascent and descent of Times New Roman
+	return min(max(math.Round((w.bottom-w.top)/heightPerPoint), fontSize), fontSize+1)
 }
 
 // placeSignatures finds each signer's block. A text without any block gets them after its end.

@@ -67,7 +67,7 @@ func (a Attendance) notes(p record.Attendee) (notes []string) {
 	}
 	isOutsideTheCount := a.sitting.MemberCount > 0 && !p.Member && p.StandInFor == ""
 	add(isOutsideTheCount && p.HasRole(meeting.Secretary), "thư ký")
-	add(isOutsideTheCount && !p.HasRole(meeting.Secretary) && !p.HasRole(meeting.Chair), "đại biểu mời")
+	add(isOutsideTheCount && !p.HasRole(meeting.Secretary) && !p.HasRole(meeting.Chair), a.data.terms("đại biểu mời"))
 	add(p.StandInFor != "", "dự thay "+p.Represents.Name)
 	add(!p.Attended && (len(p.Visits) == 0 || !p.Unrecorded), a.absenceNote(p))
 	add(p.NamedStandIn.Name != "", "cử người dự thay: "+withPosition(p.NamedStandIn.Name, p.NamedStandIn.Position))

@@ -9,7 +9,7 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// detectLineFonts sets the Bold and LegacyEncoded fields of each line. It checks the fonts of only a few glyphs per
+// detectLineFonts sets the Bold, Italic and LegacyEncoded fields of each line. It checks the fonts of only a few glyphs per
 // line, because checking every glyph would double the extraction time.
 func (o *openFile) detectLineFonts(page references.FPDF_TEXTPAGE, lines []document.Line, samples [][]int) error {
 	for i := range lines {
@@ -24,7 +24,7 @@ func (o *openFile) detectLineFonts(page references.FPDF_TEXTPAGE, lines []docume
 				continue
 			}
 			bold = bold && isBoldFont(info.FontName, info.Flags)
-			italic = italic && isItalicFont(info.FontName)
+			italic = italic && isItalicFont(info.FontName, info.Flags)
 			legacy = legacy || isLegacyEncodedFont(info.FontName)
 		}
 		lines[i].Bold, lines[i].Italic, lines[i].LegacyEncoded = bold, italic, legacy
@@ -32,8 +32,11 @@ func (o *openFile) detectLineFonts(page references.FPDF_TEXTPAGE, lines []docume
 	return nil
 }
 
-// forceBoldFlag is a font descriptor flag (PDF 1.7, table 123).
-const forceBoldFlag = 1 << 18
+// Font descriptor flags (PDF 1.7, table 123). The name of a font need not state its style.
+const (
+	italicFlag    = 1 << 6
+	forceBoldFlag = 1 << 18
+)
 
 func isBoldFont(name string, flags int) bool {
 	if flags&forceBoldFlag != 0 {
@@ -48,9 +51,9 @@ func isBoldFont(name string, flags int) bool {
 	return false
 }
 
-func isItalicFont(name string) bool {
+func isItalicFont(name string, flags int) bool {
 	name = strings.ToLower(stripFontSubsetTag(name))
-	return strings.Contains(name, "italic") || strings.Contains(name, "oblique")
+	return flags&italicFlag != 0 || strings.Contains(name, "italic") || strings.Contains(name, "oblique")
 }
 
 // isLegacyEncodedFont reports whether name is a TCVN 3 or VNI font, which put Vietnamese letters at the codes of other
