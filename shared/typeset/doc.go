@@ -134,7 +134,9 @@ func (d *Doc) startPage() {
 	d.y = d.opt.Margins[0]
 	if n := d.pdf.PageNo(); n > 1 && !d.opt.Unnumbered {
 		const numberSize, numberTop = 13, 10
-		d.drawAlignedText(d.LeftMargin(), numberTop, d.ContentWidth(), strconv.Itoa(n), "", numberSize, "C")
+		left, _, right, _ := d.pdf.GetMargins() // of the page, also if a column continues on it
+		width, _ := d.PageSize()
+		d.drawAlignedText(left, numberTop, width-left-right, strconv.Itoa(n), "", numberSize, "C")
 	}
 }
 

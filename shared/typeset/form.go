@@ -278,13 +278,9 @@ type Signature struct {
 // on one page together with the paragraph or table row before it, unless that row is nearly as tall as a page.
 func (d *Doc) DrawSignatureBlock(s Signature) {
 	lh := LineHeight(letterheadFontSize)
-	height := max(float64(len(s.Lines)+1)*lh+signatureSpace, float64(len(s.Recipients)+2)*d.lineSpacing(recipientsFontSize))
-	d.startSignature(3, height)
-	top := d.y
 	half := d.ContentWidth() * 0.48
-	d.drawRecipients(s.Recipients, half)
-	left := d.y
-	y := top
+	d.startSignature(3, max(float64(len(s.Lines)+1)*lh+signatureSpace, d.recipientsHeight(s.Recipients, half)))
+	y, page := d.y, d.pdf.PageNo()
 	for _, line := range s.Lines {
 		d.DrawTextInBox(d.LeftMargin()+half, y, d.ContentWidth()-half, line, "B", letterheadFontSize, "C")
 		y += lh
@@ -292,22 +288,41 @@ func (d *Doc) DrawSignatureBlock(s Signature) {
 	d.setChairAnchors(d.LeftMargin()+(half+d.ContentWidth())/2, y)
 	y += signatureSpace
 	d.DrawTextInBox(d.LeftMargin()+half, y, d.ContentWidth()-half, s.Name, "B", letterheadFontSize+0.5, "C")
-	d.y = max(left, y+lh)
+	d.drawRecipients(s.Recipients, half) // last, because a very long list continues on the next page
+	if d.pdf.PageNo() == page {
+		d.y = max(d.y, y+lh)
+	}
 }
 
-const recipientsFontSize = 11.0
+const recipientsHeadingSize = 12
+
+var recipientStyle = ParagraphStyle{Size: 11, Align: "L", After: 0.01}
+
+// recipientEntry returns entry i of a list with its dash and punctuation.
+func recipientEntry(list []string, i int) string {
+	if i == len(list)-1 {
+		return "- " + list[i] + "."
+	}
+	return "- " + list[i] + ";"
+}
+
+// recipientsHeight returns the height that drawRecipients needs, including wrapped lines.
+func (d *Doc) recipientsHeight(list []string, width float64) float64 {
+	p, height := recipientStyle, LineHeight(recipientsHeadingSize)
+	for i := range list {
+		lines := d.breakLines(d.parseWords(recipientEntry(list, i), p.Style, p.Size), p, width)
+		height += float64(len(lines))*d.lineSpacing(p.Size) + p.After
+	}
+	return height
+}
 
 // drawRecipients writes the "Nơi nhận" (recipients) list.
 func (d *Doc) drawRecipients(list []string, width float64) {
-	d.DrawTextAt(d.LeftMargin(), d.y, "Nơi nhận:", "BI", 12)
-	d.y += LineHeight(12)
+	d.DrawTextAt(d.LeftMargin(), d.y, "Nơi nhận:", "BI", recipientsHeadingSize)
+	d.y += LineHeight(recipientsHeadingSize)
 	d.WithColumn(d.LeftMargin(), width, func() {
-		for i, line := range list {
-			end := ";"
-			if i == len(list)-1 {
-				end = "."
-			}
-			d.Paragraph("- "+line+end, ParagraphStyle{Size: recipientsFontSize, Align: "L", After: 0.01})
+		for i := range list {
+			d.Paragraph(recipientEntry(list, i), recipientStyle)
 		}
 	})
 }
@@ -338,7 +353,7 @@ func (d *Doc) DrawTwoSignatures(left, right Signature) {
 	lh := LineHeight(letterheadFontSize)
 	height := float64(max(len(left.Lines), len(right.Lines))+1)*lh + signatureSpace
 	if len(right.Recipients) > 0 {
-		height += recipientsGap + LineHeight(12) + float64(len(right.Recipients))*d.lineSpacing(recipientsFontSize)
+		height += recipientsGap + d.recipientsHeight(right.Recipients, d.ContentWidth())
 	}
 	d.startSignature(4, height)
 	top, bottom := d.y, d.y
@@ -361,6 +376,6 @@ func (d *Doc) DrawTwoSignatures(left, right Signature) {
 	d.y = bottom
 	if len(right.Recipients) > 0 {
 		d.y += recipientsGap
-		d.drawRecipients(right.Recipients, d.ContentWidth()*0.48)
+		d.drawRecipients(right.Recipients, d.ContentWidth())
 	}
 }

@@ -74,9 +74,10 @@ func (d *Doc) EnsureSpace(height float64) {
 // startSignature prepares to draw a signature block. It keeps the preceding block on one page with the signature,
 // starting a new page if necessary, and adds the given space above the signature.
 func (d *Doc) startSignature(space, height float64) {
+	const maxKeptHeight = 140 // millimetres; a longer list of recipients may continue on the next page
 	d.KeepWithNext()
 	page := d.pdf.PageNo()
-	d.EnsureSpace(space + height)
+	d.EnsureSpace(space + min(height, maxKeptHeight))
 	d.signatureMoved = d.pdf.PageNo() > page
 	d.y += space
 }
