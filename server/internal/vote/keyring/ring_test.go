@@ -130,6 +130,7 @@ func startTestNode(t *testing.T, exchange keyring.KeyExchange, dir string) *test
 	ctx, cancel := context.WithCancel(t.Context())
 	ended := make(chan struct{})
 	go func() { r.Run(ctx); close(ended) }()
+	synctest.Wait() // NewKey waits only for the nodes that have announced themselves
 	return &testNode{r, dir, func() { cancel(); <-ended }}
 }
 
