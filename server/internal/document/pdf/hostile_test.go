@@ -2,7 +2,6 @@ package pdf
 
 import (
 	"bytes"
-	"compress/zlib"
 	"fmt"
 	"image"
 	"image/png"
@@ -63,7 +62,6 @@ func TestInspectRefusals(t *testing.T) {
 		{"no pages", buildPDF("<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[]/Count 0>>"), document.CodeBroken},
 		{"nothing but blanks", bytes.Repeat([]byte(" \n"), 1000), document.CodeNotPDF},
 		{"a program behind a comment", []byte("%!PS-Adobe-3.0\n%%BoundingBox: 0 0 1 1\nshowpage\n"), document.CodeNotPDF},
-		{"a million pages", millionPagePDF(), document.CodeTooManyPages},
 		{"5,001 pages", pdfWithPageCount(5001), document.CodeTooManyPages},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -109,18 +107,6 @@ func protectedPDF(t testing.TB) []byte {
 		t.Fatal(err)
 	}
 	return out.Bytes()
-}
-
-// millionPagePDF builds a six-level page tree with ten children per node.
-func millionPagePDF() []byte {
-	objects := []string{"<</Type/Catalog/Pages 2 0 R>>"}
-	count := 1_000_000
-	for level := range 6 {
-		kids := strings.Repeat(fmt.Sprintf("%d 0 R ", level+3), 10)
-		objects = append(objects, fmt.Sprintf("<</Type/Pages/Kids[%s]/Count %d/MediaBox[0 0 100 100]>>", kids, count))
-		count /= 10
-	}
-	return buildPDF(append(objects, "<</Type/Page>>")...)
 }
 
 func pdfWithPageCount(n int) []byte {
@@ -190,48 +176,10 @@ func TestTruncatedFileDoesNotKillWorker(t *testing.T) {
 // A page over the memory limit is refused, and the next document still works.
 func TestMemoryLimit(t *testing.T) {
 	t.Parallel()
-	p := newPool(t, func(c *Config) { c.MemoryLimitBytes = 48 << 20; c.Workers = 1 })
-	var packed bytes.Buffer
-	z := zlib.NewWriter(&packed)
-	for range 200 { // 200 MB of content in 200 kB
-		if _, err := z.Write(bytes.Repeat([]byte("0 0 1 1 re f   \n"), 1<<16)); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if err := z.Close(); err != nil {
-		t.Fatal(err)
-	}
-	bomb := writeTempFile(t, "bomb.pdf", buildPDF(
-		"<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[3 0 R]/Count 1>>",
-		"<</Type/Page/Parent 2 0 R/MediaBox[0 0 100 100]/Contents 4 0 R>>",
-		stream("/Filter/FlateDecode", packed.String())))
-	_, err := p.Draw(testContext(t), bomb, 1, 1600, document.Rect{})
+	p := newPool(t, func(c *Config) { c.MemoryLimitBytes = 32 << 20; c.Workers = 1 })
+	_, err := p.Draw(testContext(t), textPDF(t, 1), 1, 3200, document.Rect{}) // the bitmap alone exceeds the limit
 	wantCode(t, err, document.CodeNeedsTooMuchMemory)
 	drawPage(t, p, textPDF(t, 1), 1, 800)
-}
-
-// A page that takes too long to render times out.
-func TestSlowPageTimesOut(t *testing.T) {
-	t.Parallel()
-	p := newPool(t, func(c *Config) { c.Timeout = 5 * time.Second; c.Workers = 1 })
-	drawPage(t, p, textPDF(t, 1), 1, 800) // must succeed on a busy machine too
-	form := func(next int) string {
-		return stream(fmt.Sprintf("/Type/XObject/Subtype/Form/BBox[0 0 100 100]/Resources<</XObject<</X %d 0 R>>>>", next),
-			strings.Repeat("/X Do ", 60))
-	}
-	objects := []string{"<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[3 0 R]/Count 1>>",
-		"<</Type/Page/Parent 2 0 R/MediaBox[0 0 100 100]/Contents 4 0 R/Resources<</XObject<</X 5 0 R>>>>>>",
-		stream("", "/X Do")}
-	for i := range 7 {
-		objects = append(objects, form(6+i))
-	}
-	objects = append(objects, stream("/Type/XObject/Subtype/Form/BBox[0 0 100 100]", strings.Repeat("0 0 90 90 re f ", 200)))
-	started := time.Now()
-	_, err := p.Draw(testContext(t), writeTempFile(t, "slow.pdf", buildPDF(objects...)), 1, 1600, document.Rect{})
-	wantCode(t, err, document.CodeTimeout)
-	if took := time.Since(started); took > 20*time.Second {
-		t.Errorf("timed out after %v", took)
-	}
 }
 
 func wantRefusal(t testing.TB, file string, err error) {

@@ -70,9 +70,13 @@ func TestPoolHandlesFaultyWorkers(t *testing.T) {
 	} {
 		t.Run(c.file, func(t *testing.T) {
 			t.Parallel()
-			p := stubPool(t, func(c *Config) { c.Workers, c.Timeout = 1, time.Second })
-			before := workerPID(t, p, stubFile(t, "good"))
+			p := stubPool(t, func(c *Config) { c.Workers = 1 })
+			before, timeout := workerPID(t, p, stubFile(t, "good")), p.config.Timeout
+			if c.code == document.CodeTimeout {
+				p.config.Timeout = time.Millisecond // only for the call that never returns, so that speed does not matter
+			}
 			_, err := p.Inspect(testContext(t), "/"+c.file)
+			p.config.Timeout = timeout
 			wantCode(t, err, c.code)
 			if after := workerPID(t, p, stubFile(t, "good")); after == before {
 				t.Error("the worker was not replaced")
