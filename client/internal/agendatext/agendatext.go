@@ -167,6 +167,7 @@ var (
 		{pattern(`^(biểu quyết|bầu |bỏ phiếu)`), meeting.ItemVote},
 		{pattern(`^(thông qua|(trình bày )?tờ trình)`), meeting.ItemDecide},
 		{pattern(`^((phát biểu )?(khai mạc|bế mạc|kết luận)|tuyên bố lý do|chào cờ|ổn định tổ chức|đón tiếp)`), meeting.ItemOther},
+		{pattern(`^(phiên )?chất vấn`), meeting.ItemQuestions},
 		{pattern(`(nghị quyết|báo cáo|kế hoạch|kết quả|lời hứa|sau).* chất vấn`), meeting.ItemDiscuss},
 		{pattern(`chất vấn`), meeting.ItemQuestions},
 	}

@@ -262,6 +262,7 @@ func TestUnnumberedOpeningAndClosingRowsAreItemsOfTheirOwn(t *testing.T) {
 func TestItemThatOnlyMentionsQuestionsIsNotForThem(t *testing.T) {
 	for title, want := range map[string]meeting.ItemKind{
 		"Chất vấn và trả lời chất vấn":                     meeting.ItemQuestions,
+		"Chất vấn về kết quả thu và trả lời chất vấn":      meeting.ItemQuestions,
 		"HĐND thảo luận, chất vấn tại hội trường":          meeting.ItemQuestions,
 		"Thảo luận báo cáo thực hiện lời hứa sau chất vấn": meeting.ItemDiscuss,
 		"Thông qua Nghị quyết về chất vấn":                 meeting.ItemDecide,

@@ -20,14 +20,6 @@ func (p VotePlan) DescribeRequiredVotes(roll poll.VoterRoll) poll.Phrase {
 	return poll.Phrase{Key: "vote.silence.needs", Args: []any{needs, poll.Phrase{Key: "vote.silence.warning"}}}
 }
 
-// DescribeSeats says how many of its candidates an election chooses. It is empty for any other vote.
-func (p VotePlan) DescribeSeats() poll.Phrase {
-	if p.Kind != Election || p.Poll.Method != poll.ChooseMany {
-		return poll.Phrase{}
-	}
-	return poll.Phrase{Key: "vote.seats.count", Args: []any{max(1, p.Poll.Rule.Seats), len(p.Poll.Options)}}
-}
-
 // silentConsent returns the sorted voters whose silence counts as consent if the vote closes now. A person who can no
 // longer answer does not consent.
 func (d *decision) silentConsent(item ItemID, v Voting) (out []PersonID) {

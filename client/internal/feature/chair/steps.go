@@ -99,7 +99,7 @@ func (c meetingContext) itemProgress() itemProgress {
 	// Open questions of other items count only in an item for questions, or in one that has had a question.
 	takesQuestions := len(content.Floor.Questions) > 0 || c.State.IsForQuestions(id)
 	p.hasQuestions = takesQuestions && slices.ContainsFunc(c.State.OpenQuestions(c.Me), func(q meeting.ItemQuestion) bool {
-		return c.State.Items[q.Item].State != meeting.Waiting // its own item is still to come
+		return c.State.Items[q.Item].State != meeting.Waiting // leaves out questions for a later item
 	})
 	p.isAnswering = slices.ContainsFunc(content.Floor.Questions, content.Floor.IsBeingAnswered)
 	_, revision := content.Conclusion()

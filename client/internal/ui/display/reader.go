@@ -63,7 +63,7 @@ type Reader interface {
 	ShareToolWith(other Reader)
 }
 
-// PresenterStatusText tells the presenter what the audience currently sees. A title is cut to maxTitleRunes.
+// PresenterStatusText returns a description of what the audience sees. A title is truncated to maxTitleRunes.
 func PresenterStatusText(v reader.View, maxTitleRunes int) string {
 	at := v.Presenting
 	switch {

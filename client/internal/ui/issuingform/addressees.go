@@ -1,6 +1,8 @@
 package issuingform
 
 import (
+	"slices"
+
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
@@ -43,9 +45,10 @@ func AddresseesText(all []protocol.Addressee, mail bool) string {
 
 // UnreachedText names the units and bodies among the recipients that have no account on a day. It is empty if there are none.
 func UnreachedText(room roster.State, value org.Issuing, day org.Date) string {
+	isInRoster := func(id roster.PersonID) bool { return !room.RemovedPersonIDs[id] }
 	var names string
 	for _, r := range value.Recipients {
-		if !r.Participants && len(room.Org.AccountsOf(r, day)) == 0 {
+		if !r.Participants && r.Person == "" && !slices.ContainsFunc(room.Org.AccountsOf(r, day), isInRoster) {
 			names = i18n.Join("; ", names, recipientName(room, r))
 		}
 	}
