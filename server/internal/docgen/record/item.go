@@ -338,7 +338,13 @@ func (b *meetingRecordBuilder) outcome(id meeting.ItemID) Outcome {
 // does not count.
 func (b *meetingRecordBuilder) wasTreated(id meeting.ItemID) bool {
 	h := b.item(id)
-	hasContent := len(b.state.Secretariat[id].Notes) > 0 || slices.ContainsFunc(h.entries, func(e itemEvent) bool { return e.change == nil && e.sitting > 0 && !e.arrivedEarly })
+	hasContent := len(b.state.Secretariat[id].Notes) > 0 || slices.ContainsFunc(h.entries, func(e itemEvent) bool {
+		if e.arrivedEarly {
+			q, _ := b.state.Contents[id].Floor.Question(e.question)
+			return q.Stands() && q.State != floor.Asked
+		}
+		return e.change == nil && e.sitting > 0
+	})
 	return len(h.sittingNumbers) > 0 && (hasContent || b.state.Items[id].TimeSpent >= meeting.TimeToCorrectWrongAgendaItem)
 }
 

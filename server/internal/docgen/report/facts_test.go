@@ -316,6 +316,10 @@ func TestDocumentsStateProgressOfAgendaItem(t *testing.T) {
 			s.sendQuestionAhead()
 			s.mustExecute(chairman, setItem("ask", meeting.Running), setItem("road", meeting.Running))
 		}, []string{"minutes: Câu hỏi chưa được trả lời tại buổi họp.\nNội dung này chưa được đưa ra xem xét"}},
+		"a question that was sent ahead is answered without being called": {func(s *meetingScript) {
+			s.sendQuestionAhead()
+			s.mustExecute(chairman, setItem("ask", meeting.Running), meeting.MarkQuestionAnswered{Item: "ask", Question: "q"}, setItem("road", meeting.Running))
+		}, []string{"minutes: Câu hỏi được trả lời", "minutes! tại buổi họp.\nNội dung này chưa được đưa ra xem xét"}},
 		"a question is answered during a later item": {func(s *meetingScript) {
 			s.open(sevenMembers...).mustExecute(chairman, meeting.EnableQuestions{On: true})
 			s.mustExecute("m4", meeting.AskQuestion{Item: "fee", Question: "q", To: "m3", Text: "Khi nào thu?"})
