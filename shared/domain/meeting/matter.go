@@ -97,6 +97,11 @@ func (m Matter) ResolutionSubject() string {
 	if len(m.Winners) > 0 && m.Kind == Election || len(plan.Poll.Grades) > 0 {
 		return "Về việc xác nhận kết quả " + text.LowerFirst(question)
 	}
+	for _, prefix := range []string{"thông qua nghị quyết về ", "thông qua dự thảo nghị quyết về "} {
+		if len(question) > len(prefix) && strings.EqualFold(question[:len(prefix)], prefix) {
+			return "Về " + question[len(prefix):]
+		}
+	}
 	return question
 }
 
