@@ -34,6 +34,8 @@ type QuestionRow struct {
 // QuestionsView is the view model of the open questions.
 type QuestionsView struct {
 	Item meeting.ItemID
+	// RestrictedItem is Item if that is restricted, and otherwise "".
+	RestrictedItem meeting.ItemID
 	// Enabled is true if the meeting accepts questions. CanTurnQuestionsOnOrOff is true if the user may turn questions
 	// on or off.
 	Enabled, CanTurnQuestionsOnOrOff bool
@@ -78,6 +80,9 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 	}
 	isChair := s.MayChair(c.Me)
 	out := QuestionsView{Item: s.Current, Enabled: s.AcceptsQuestions(), CanTurnQuestionsOnOrOff: isChair || s.People[c.Me].HasRole(meeting.Secretary)}
+	if s.Items[s.Current].Restricted {
+		out.RestrictedItem = s.Current
+	}
 	out.CanAsk = out.Enabled && !s.People[c.Me].HasRole(meeting.Projector)
 	out.AsksForOthers = s.People[c.Me].HasRole(meeting.Secretary)
 	for _, q := range s.OpenQuestions(c.Me) {

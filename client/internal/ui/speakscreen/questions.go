@@ -106,8 +106,10 @@ func (v *questionsPage) refusedPanel(q speakers.QuestionRow) fyne.CanvasObject {
 }
 
 func (v *questionsPage) openQuestionForm(to device.PersonRow) {
+	// Text that was typed during a restricted item must not reach the audience of another item, also as a draft.
+	restricted := v.data.View.RestrictedItem
 	var question shell.TextFieldWithDraft
-	question.EnsureField(v.Shell, "question/"+v.meetingID+"/"+string(to.ID), func() *input.TextField {
+	question.EnsureField(v.Shell, "question/"+v.meetingID+"/"+string(to.ID)+"/"+string(restricted), func() *input.TextField {
 		return input.NewTextArea(i18n.T("question.text"), "", 5)
 	})
 	var asker meeting.PersonID
@@ -126,6 +128,10 @@ func (v *questionsPage) openQuestionForm(to device.PersonRow) {
 		}), askerError)
 	}
 	submit := func() bool {
+		if restricted != "" && restricted != v.Speakers.Questions(v.meetingID).Item {
+			question.Field.SetError(i18n.T("question.restricted_ended"))
+			return false
+		}
 		if v.data.View.AsksForOthers && asker == "" {
 			askerError.Show()
 			return false

@@ -221,3 +221,30 @@ func TestRefusedQuestionCanBeReadAndSentAgain(t *testing.T) {
 		t.Errorf("commands: %q", f.RecordedCommands)
 	}
 }
+
+func TestQuestionTypedInARestrictedItemIsSentOnlyThere(t *testing.T) {
+	const text = "Vì sao kỷ luật?"
+	f, to := fakeWithQuestion(), screentest.SamplePeople()[1]
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	areaUnderTest(s).OpenQuestions("m")
+	run := func(item, restricted meeting.ItemID) {
+		f.QuestionsView.Item, f.QuestionsView.RestrictedItem = item, restricted
+		s.Update()
+	}
+	run("i2", "i2")
+	s.Tap(to.Name)
+	s.DialogFields()[0].SetText(text)
+	for _, restricted := range []meeting.ItemID{"", "i3"} {
+		run("i3", restricted)
+		if s.Tap(i18n.T("common.send")); s.DialogFields() == nil {
+			t.Fatalf("sent in another item: %q", f.RecordedCommands)
+		}
+	}
+	if problems := uitest.LayoutProblems(s.Window.Canvas()); len(problems) > 0 {
+		t.Error(problems)
+	}
+	run("i2", "i2")
+	if s.Tap(i18n.T("common.send")); !s.HasRecordedCommand("question to " + string(to.ID) + ": " + text) {
+		t.Errorf("commands: %q", f.RecordedCommands)
+	}
+}
