@@ -113,3 +113,24 @@ func TestQuestionSentAheadDoesNotHoldUpTheRunningItem(t *testing.T) {
 		return v.NextStep.Kind == chair.StepChooseQuestion && v.Waiting.HasPeople()
 	})
 }
+
+func TestUnfinishedNoteKeepsItsItemAfterARestart(t *testing.T) {
+	r, dir := servertest.New(t), t.TempDir()
+	d := startDevice(t, dir)
+	d.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(d, 2)
+	d.waitFor("the item", func() bool { return d.Minutes.NotesView(m.id, "", 1).Target.ID == m.item })
+	d.Minutes.UpdateNoteDraft(m.id, "", "Đề nghị")
+	began := d.Minutes.NotesView(m.id, "", 1).TypingSince
+	d.mustSucceed(d.Device.Submit(m.id, meeting.AddItem{ID: "next", Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: "Việc khác"}}))
+	d.mustSucceed(d.Device.Submit(m.id, meeting.SetItemState{Item: "next", To: meeting.Running}))
+	d.Device.Close()
+
+	d = startDevice(t, dir)
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("the next item", func() bool { return d.Speakers.Floor(m.id).Item == "next" })
+	d.Minutes.UpdateNoteDraft(m.id, "", "Đề nghị")
+	if v := d.Minutes.NotesView(m.id, "", 1); v.Target.ID != m.item || !v.TypingSince.Equal(began) {
+		t.Errorf("the note is for %q at %v, want %q at %v", v.Target.ID, v.TypingSince, m.item, began)
+	}
+}

@@ -70,21 +70,27 @@ type Service struct {
 
 	mu              sync.Mutex
 	draftsByMeeting map[string]noteDraft
+	login           *device.Login
 }
 
 // noteDraft records a note's agenda item and time at the moment when the user starts typing.
 type noteDraft struct {
-	item      meeting.ItemID
-	startedAt time.Time
+	Item      meeting.ItemID `json:"item"`
+	StartedAt time.Time      `json:"started_at"`
 }
+
+// draftsRecord is the record in the user's cache that holds draftsByMeeting. The text of a note survives a restart, and must
+// then keep its item, which may be restricted, and its speaker.
+const draftsRecord = "note-drafts"
 
 // New creates the service and registers its hooks with d.
 func New(d device.Host) *Service {
 	svc := &Service{device: d}
-	d.AddHooks(device.FeatureHooks{OnLoginStart: func(*device.Login) {
+	d.AddHooks(device.FeatureHooks{OnLoginStart: func(login *device.Login) {
 		svc.mu.Lock()
 		defer svc.mu.Unlock()
-		svc.draftsByMeeting = nil
+		svc.login, svc.draftsByMeeting = login, nil
+		login.UserCache.LoadJSON(draftsRecord, &svc.draftsByMeeting)
 	}})
 	return svc
 }
@@ -110,8 +116,8 @@ func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDra
 		return out
 	}
 	on, at := c.itemForNextNote(itemID), c.Now
-	if !draft.startedAt.IsZero() {
-		on, at, out.TypingSince = draft.item, draft.startedAt, draft.startedAt
+	if !draft.StartedAt.IsZero() {
+		on, at, out.TypingSince = draft.Item, draft.StartedAt, draft.StartedAt
 	}
 	out.Target = c.noteTarget(on, c.State.ItemNumbers())
 	speaker := c.State.Contents[on].Floor.SpeakerAt(at)
@@ -213,6 +219,9 @@ func (svc *Service) UpdateNoteDraft(meetingID string, itemID meeting.ItemID, tex
 		}
 		svc.draftsByMeeting[meetingID] = noteDraft{s.itemForNextNote(itemID), s.Now}
 	}
+	if begun == empty && svc.login != nil {
+		svc.login.UserCache.SaveJSON(draftsRecord, svc.draftsByMeeting)
+	}
 	svc.mu.Unlock()
 	if begun == empty {
 		svc.device.MarkChanged()
@@ -225,7 +234,7 @@ func (svc *Service) TakeNote(meetingID string, itemID meeting.ItemID, text strin
 	svc.mu.Lock()
 	draft := svc.draftsByMeeting[meetingID]
 	svc.mu.Unlock()
-	err = svc.device.Submit(meetingID, meeting.TakeNote{Item: draft.item, Note: secretariat.NoteID(uuid.NewString()), At: draft.startedAt, Text: text})
+	err = svc.device.Submit(meetingID, meeting.TakeNote{Item: draft.Item, Note: secretariat.NoteID(uuid.NewString()), At: draft.StartedAt, Text: text})
 	if err == nil {
 		svc.UpdateNoteDraft(meetingID, itemID, "")
 	}
