@@ -107,10 +107,16 @@ func (v *questionsPage) refusedPanel(q speakers.QuestionRow) fyne.CanvasObject {
 
 func (v *questionsPage) openQuestionForm(to device.PersonRow) {
 	// Text that was typed during a restricted item must not reach the audience of another item, also as a draft.
-	restricted := v.data.View.RestrictedItem
+	restricted, draftPrefix := v.data.View.RestrictedItem, "question/"+v.meetingID+"/"+string(to.ID)+"/"
 	var question shell.TextFieldWithDraft
-	question.EnsureField(v.Shell, "question/"+v.meetingID+"/"+string(to.ID)+"/"+string(restricted), func() *input.TextField {
+	question.EnsureField(v.Shell, draftPrefix+string(restricted), func() *input.TextField {
 		return input.NewTextArea(i18n.T("question.text"), "", 5)
+	})
+	question.Field.OnEdited(func() {
+		if item := v.Speakers.Questions(v.meetingID).RestrictedItem; restricted == "" && item != "" {
+			restricted = item
+			question.Draft.Rename(draftPrefix + string(item))
+		}
 	})
 	var asker meeting.PersonID
 	askerError := widget.NewText(i18n.T("question.asker_needed"), widget.StyleSecondary.Colored(theme.NegativeColor))

@@ -231,8 +231,9 @@ func TestQuestionTypedInARestrictedItemIsSentOnlyThere(t *testing.T) {
 		f.QuestionsView.Item, f.QuestionsView.RestrictedItem = item, restricted
 		s.Update()
 	}
-	run("i2", "i2")
+	run("i1", "")
 	s.Tap(to.Name)
+	run("i2", "i2")
 	s.DialogFields()[0].SetText(text)
 	for _, restricted := range []meeting.ItemID{"", "i3"} {
 		run("i3", restricted)
@@ -243,7 +244,14 @@ func TestQuestionTypedInARestrictedItemIsSentOnlyThere(t *testing.T) {
 	if problems := uitest.LayoutProblems(s.Window.Canvas()); len(problems) > 0 {
 		t.Error(problems)
 	}
+	s.Window.Canvas().Overlays().Top().Hide()
+	run("i3", "")
+	if s.Tap(to.Name); s.DialogFields()[0].Text() != "" {
+		t.Error("the draft is offered in another item")
+	}
+	s.Window.Canvas().Overlays().Top().Hide()
 	run("i2", "i2")
+	s.Tap(to.Name)
 	if s.Tap(i18n.T("common.send")); !s.HasRecordedCommand("question to " + string(to.ID) + ": " + text) {
 		t.Errorf("commands: %q", f.RecordedCommands)
 	}

@@ -107,6 +107,13 @@ func (t *Draft) MarkSaved() {
 	t.store.SaveDraft(t.key, "")
 }
 
+// Rename moves the draft to another name, replacing any draft there.
+func (t *Draft) Rename(name string) {
+	t.store.SaveDraft(t.key, "")
+	t.key = name
+	t.save()
+}
+
 // Discard deletes the draft and stops saving, after the text was sent or abandoned.
 func (t *Draft) Discard() {
 	if t != nil {
