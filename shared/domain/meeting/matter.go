@@ -62,6 +62,11 @@ func (p VotePlan) draft() DocumentID {
 	return ""
 }
 
+// AdoptsWithoutDraft reports whether the vote leads to a resolution that states only its question, because it names no draft.
+func (p VotePlan) AdoptsWithoutDraft() bool {
+	return p.Kind == Adoption && p.Poll.Method == poll.Approve && p.About.Document == ""
+}
+
 // Matter is one question before the body, with all votes on it: a draft with its amendments, or a vote with its further
 // rounds.
 type Matter struct {

@@ -96,6 +96,24 @@ func TestCheckWarnsOfFailedUploads(t *testing.T) {
 	}
 }
 
+func TestSecretaryIsToldThatAResolutionHasNoDraft(t *testing.T) {
+	for _, c := range []struct {
+		pages int
+		draft meeting.DocumentID
+		warns bool
+	}{{0, "", false}, {2, "", true}, {2, "doc", false}} {
+		m := agendatest.New(t)
+		m.AddItem("1", c.pages)
+		plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+		plan.Question, plan.About.Document = "Thông qua dự toán", c.draft
+		m.MustExecute("van", meeting.PrepareVote{Item: "1", Vote: "v", Plan: plan})
+		problems := buildEditorView(m.View("van"), "m", nil, agendatest.CommandTime).PublishProblems
+		if slices.ContainsFunc(problems, func(p PublishProblem) bool { return p.MessageKey == "desk.lacking_draft" }) != c.warns {
+			t.Errorf("with %+v: %+v", c, problems)
+		}
+	}
+}
+
 func TestSecretaryIsToldThatARestrictedItemLeavesTheChairOut(t *testing.T) {
 	m := agendatest.New(t)
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Roles: []meeting.Role{meeting.Chair}}})

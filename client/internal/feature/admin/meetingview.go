@@ -119,7 +119,7 @@ func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProble
 	busy, failed, doubtful := checkUploads(v.Uploads)
 	noDocuments, tinyAudience := checkItemDocumentsAndAudiences(v.Items)
 	for _, k := range []PublishProblem{busy, failed, doubtful, noDocuments, tinyAudience, c.checkItemsWithoutChair(v), c.checkGuestsWithoutItems(v), checkMissingReporters(v),
-		c.checkLateDocuments(v), checkInvitedUnits(v.UnitRows), c.checkGuestHonorifics(), {MessageKey: "desk.lacking_members", Count: len(v.MemberUpdates)}} {
+		c.checkAdoptionsWithoutDraft(v), c.checkLateDocuments(v), checkInvitedUnits(v.UnitRows), c.checkGuestHonorifics(), {MessageKey: "desk.lacking_members", Count: len(v.MemberUpdates)}} {
 		if k.Count > 0 {
 			out = append(out, k)
 		}
@@ -184,6 +184,19 @@ func checkItemDocumentsAndAudiences(items []agenda.ItemRow) (noDocuments, tinyAu
 		}
 	}
 	return noDocuments, tinyAudience
+}
+
+// checkAdoptionsWithoutDraft counts the items that have documents, and a vote on a resolution that names none of them.
+func (c meetingContext) checkAdoptionsWithoutDraft(v MeetingEditorView) PublishProblem {
+	out := PublishProblem{MessageKey: "desk.lacking_draft"}
+	lacksDraft := func(vote meeting.Voting) bool { return vote.Plan.AdoptsWithoutDraft() }
+	for _, i := range v.Items {
+		if len(i.Documents) > 0 && slices.ContainsFunc(c.State.Contents[i.ID].Votes, lacksDraft) {
+			out.Count++
+			out.Items = append(out.Items, i.ID)
+		}
+	}
+	return out
 }
 
 // checkGuestsWithoutItems counts the guests who are not invited to any agenda item. A guest sees only the items that

@@ -132,8 +132,8 @@ type View struct {
 	Marks      []ink.Stroke
 	MarkedHash string
 
-	absentSpeakers, omittedAssignees, skippedItems, tiedQuestions, changedFigures []string // names and numbers, for Warnings
-	usesPaper                                                                     bool     // tellers sign it, or another document of the meeting was signed on paper
+	absentSpeakers, omittedAssignees, skippedItems, tiedQuestions, changedFigures, itemsWithoutDraft []string // names and numbers, for Warnings
+	usesPaper                                                                                        bool     // tellers sign it, or another document of the meeting was signed on paper
 }
 
 // BuildRows returns the documents that the user prepares, approves, is asked to comment on, or may read, in the order

@@ -25,6 +25,12 @@ func (v *View) fillWarnings(c agenda.MeetingContext, version official.Version) {
 			v.absentSpeakers = append(v.absentSpeakers, c.PersonName(who))
 		}
 	}
+	if item, id, _ := v.Ref.Vote(); v.Ref.Type == official.Resolution && v.isOpenToChange() {
+		content := c.State.Contents[item]
+		if vote, _ := content.FindVote(id); vote.Plan.AdoptsWithoutDraft() && len(content.Documents) > 0 {
+			v.itemsWithoutDraft = []string{c.State.ItemNumber(item)}
+		}
+	}
 	if v.Ref.Type == official.OpinionSummary && !version.WasIssued() {
 		for n, q := range c.State.ConsultationQuestions() {
 			if q.Result.PassedBelowThreshold() {
@@ -34,10 +40,14 @@ func (v *View) fillWarnings(c agenda.MeetingContext, version official.Version) {
 	}
 }
 
-// isOpenRecord reports whether the document is the generated minutes or notice, and the user can still have it changed.
+// isOpenToChange reports whether the document is generated, and the user can still have it changed.
+func (v View) isOpenToChange() bool {
+	return v.IsGenerated && v.Approved.At.IsZero() && (v.Viewer.IsSecretary || v.Viewer.IsChair)
+}
+
+// isOpenRecord is like isOpenToChange, but only for the minutes and the notice.
 func (v View) isOpenRecord() bool {
-	return v.IsGenerated && (v.Ref.Type == official.Minutes || v.Ref.Type == official.Notice) && v.Approved.At.IsZero() &&
-		(v.Viewer.IsSecretary || v.Viewer.IsChair)
+	return v.isOpenToChange() && (v.Ref.Type == official.Minutes || v.Ref.Type == official.Notice)
 }
 
 // Warnings returns the reasons why the document may be untrue. items is the agenda, and unsaved has the items whose conclusion
@@ -69,6 +79,7 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 	add("issuing.absent_speakers", v.absentSpeakers)
 	add("issuing.omitted_assignees", v.omittedAssignees)
 	add("issuing.changed_figures", v.changedFigures)
+	add("issuing.no_draft", v.itemsWithoutDraft)
 	add("issuing.passed_by_tie", v.tiedQuestions)
 	return out
 }

@@ -6,8 +6,10 @@ import (
 
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/poll"
 )
 
 func TestConclusionOfAnItemThatWasNeverOpenedIsQuestioned(t *testing.T) {
@@ -18,6 +20,32 @@ func TestConclusionOfAnItemThatWasNeverOpenedIsQuestioned(t *testing.T) {
 		{ID: "b", Number: "2", State: meeting.Waiting, Conclusion: draft}, {ID: "c", Number: "3", State: meeting.Waiting}}
 	if got := v.Warnings(items, nil, nil); !slices.Equal(got, []Warning{{Key: "issuing.concluded_unopened", List: "2"}}) {
 		t.Errorf("got %+v", got)
+	}
+}
+
+func TestResolutionWithoutItsDraftIsQuestioned(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 2)
+	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+	plan.Question = "Thông qua dự toán"
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "ngan", Name: "Ngân", Member: true, Chairman: true}})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("ngan", meeting.RecordPresence{As: attendance.Present})
+	for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.SetItemState{Item: "1", To: meeting.Running},
+		meeting.PrepareVote{Item: "1", Vote: "v", Plan: plan},
+		meeting.EnterManualTally{Item: "1", Vote: "v", Tally: poll.ManualTally{Counts: []int{1, 0, 0}, Cast: 1}},
+		meeting.AnnounceVote{Item: "1", Vote: "v"}, meeting.Close{}} {
+		m.MustExecute("tuong", c)
+	}
+	c := agenda.NewMeetingContext(m.View("van"), "m", m.Now)
+	refs := c.State.OfficialRefs()
+	resolution := refs[slices.IndexFunc(refs, func(r meeting.OfficialRef) bool { return r.Type == official.Resolution })]
+	for isGenerated, want := range map[bool][]Warning{true: {{Key: "issuing.no_draft", List: "1"}}, false: nil} {
+		v := View{Viewer: official.Viewer{IsSecretary: true}}
+		v.Ref, v.IsGenerated = resolution, isGenerated
+		if v.fillWarnings(c, official.Version{}); !slices.Equal(v.Warnings(nil, nil, nil), want) {
+			t.Errorf("generated %t: got %+v", isGenerated, v.Warnings(nil, nil, nil))
+		}
 	}
 }
 

@@ -66,10 +66,10 @@ func (d *SecretaryPanel) Close() { d.chairPanel.Close() }
 
 // Refresh shows the votes of an item and reports whether anything was rebuilt.
 func (d *SecretaryPanel) Refresh(meetingID string, item agenda.ItemRow) bool {
-	documentCount := len(d.item.Documents)
+	before := d.item.Documents
 	d.meetingID, d.item = meetingID, item
-	if f := d.lastForm; f != nil && len(item.Documents) != documentCount && d.stack.Top().Object == f.page {
-		f.rebuild() // the draft was still uploading when the form was opened
+	if f := d.lastForm; f != nil && d.stack.Top().Object == f.page {
+		f.followDocuments(before)
 	}
 	d.chairPanel.meetingID = meetingID
 	d.view = d.chairPanel.actions.ItemVotes(meetingID, item.ID)

@@ -38,15 +38,33 @@ func (v *voteForm) kindSection() fyne.CanvasObject {
 		if usual, ok := templatesForPeople[all[i]]; ok && v.form.Template == meeting.TemplateResolution {
 			v.setTemplate(usual)
 		}
-		if v.form.Kind = all[i]; v.form.Document == "" && v.form.IsAboutDraft() {
-			v.form.Document = onlyDraftResolution(v.secretaryPanel.item.Documents)
-		}
+		v.form.Kind = all[i]
+		v.proposeDraft()
 		v.rebuild()
 	})
 	if chosen == "" {
 		return choice
 	}
 	return widget.Column(4, choice, widget.NewText(i18n.T("vote.kind_help."+string(chosen)), widget.StyleSecondary))
+}
+
+// proposeDraft selects the item's only draft resolution, if the vote is about a draft and names no document.
+func (v *voteForm) proposeDraft() {
+	if v.form.Document == "" && v.form.IsAboutDraft() {
+		v.form.Document = onlyDraftResolution(v.secretaryPanel.item.Documents)
+	}
+}
+
+// followDocuments updates the open form if the item's documents differ from before, as they do when an upload ends.
+func (v *voteForm) followDocuments(before []agenda.DocumentRow) {
+	now := v.secretaryPanel.item.Documents
+	hasOtherDraft := onlyDraftResolution(now) != onlyDraftResolution(before)
+	if hasOtherDraft {
+		v.proposeDraft()
+	}
+	if hasOtherDraft || len(now) != len(before) {
+		v.rebuild()
+	}
 }
 
 // onlyDraftResolution returns the document whose kind or title marks it as a draft resolution, or "" unless there is exactly one.

@@ -207,14 +207,27 @@ func TestVoteFormDropsRemovedDocument(t *testing.T) {
 	}
 }
 
-func TestOpenVoteFormOffersADocumentThatArrives(t *testing.T) {
+func TestOpenVoteFormFollowsDocumentsThatArrive(t *testing.T) {
 	d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView()}, lightTheme, tabletSize)
-	empty := testItem()
-	empty.Documents = nil
-	d.Refresh(d.meetingID, empty)
-	d.openForm("", resolutionForm())
-	d.Refresh(d.meetingID, testItem())
-	pickFromList(t, canvas, i18n.T("vote.desk.no_document"), testItem().Documents[0].Title)
+	item := testItem()
+	all := item.Documents
+	arrive := func(documents ...agenda.DocumentRow) meeting.DocumentID {
+		item.Documents = documents
+		d.Refresh(d.meetingID, item)
+		return d.lastForm.form.Document
+	}
+	item.Documents = nil
+	d.Refresh(d.meetingID, item)
+	tapButton(t, canvas, "vote.desk.add")
+	tapButton(t, canvas, "vote.kind.adoption")
+	if got := arrive(all[1]); got != all[1].ID {
+		t.Fatalf("the vote is about %q, want the draft", got)
+	}
+	pickFromList(t, canvas, all[1].Title, i18n.T("vote.desk.no_document"))
+	if got := arrive(all...); got != "" {
+		t.Errorf("another upload replaced the user's choice with %q", got)
+	}
+	pickFromList(t, canvas, i18n.T("vote.desk.no_document"), all[0].Title)
 }
 
 func findFieldByLabel(t *testing.T, c fyne.Canvas, key string) *input.TextField {
