@@ -130,6 +130,17 @@ func TestChecklistButtonsLeadToTheirCures(t *testing.T) {
 	})
 }
 
+func TestAddingMembersStartsWithTheOfficeIfThereIsNoBody(t *testing.T) {
+	f := fakeOffice(administrator)
+	f.Units.Room.Org.Bodies = nil
+	suite.RunWithFake(t, f, laptop, func(b harness) {
+		b.UI.Show("overview")
+		if b.PressButton(i18n.T("bodies.add_members")); !b.ShowsText(i18n.T("setup.place")) {
+			t.Error("the office's setup is not shown")
+		}
+	})
+}
+
 func TestPhoneShowsTheListAndThenTheSection(t *testing.T) {
 	suite.RunWithFake(t, fakeOffice(administrator), desktest.PhoneWindowSize, func(b harness) {
 		b.UI.Refresh()

@@ -149,11 +149,7 @@ func (o *overview) apply(r row) {
 	case setUpOffice:
 		o.units.OpenSetup()
 	case addMembers:
-		if body := o.services.Units.Org().Room.Org.IssuingBody(""); body.ID != "" {
-			o.units.AddMembers(body.ID)
-		} else {
-			o.Show("bodies")
-		}
+		o.addMembers()
 	case setUpMail:
 		view, openForm := serverstatus.MailSetup(o.host)
 		o.showAs("mail", func(*Screen) *section.View { return view() })
@@ -213,4 +209,17 @@ func (o *overview) openClock() {
 	text := i18n.Join("\n", display.ClockTimes(alert, clock.Now()), display.ClockHelp(alert.Problem))
 	page := pane.FormLayout(display.ClockTitle(alert.Problem), o.host.Back, widget.DialogButtons(buttons...), pane.Paragraphs(text, widget.StyleBody))
 	o.host.Stack.Push(pane.Page{Object: page, IsPanel: true})
+}
+
+// addMembers leads to the members of the Committee, or to the office's setup, which creates that body.
+func (o *overview) addMembers() {
+	office := o.services.Units.Org().Room.Org
+	switch body := office.IssuingBody(""); {
+	case body.ID != "":
+		o.units.AddMembers(body.ID)
+	case len(office.Bodies) == 0:
+		o.units.OpenSetup()
+	default:
+		o.Show("bodies")
+	}
 }
