@@ -152,7 +152,7 @@ func (d *Section) attachPicked(i agenda.ItemRow, files []admin.File) {
 func (d *Section) attachFolder(item meeting.ItemID) {
 	d.options.FilePicker.PickFolder(func(files []admin.File) {
 		d.options.FilePicker.UnpackArchives(files, nil, func(files []admin.File, rejected []string, problem string) {
-			if d.meeting.FileDropMessage = problem; len(files) > 0 {
+			if d.meeting.Notice = problem; len(files) > 0 {
 				d.openFileAssignmentPage(files, item, rejected)
 			}
 		})

@@ -158,9 +158,9 @@ func (d *Section) HandleDroppedFiles(uris []fyne.URI, selectedIsVisible bool) {
 // them to items.
 func (d *Section) unpackAndUploadFiles(files []admin.File, rejectedNames []string, fallbackItem meeting.ItemID) {
 	d.options.FilePicker.UnpackArchives(files, rejectedNames, func(files []admin.File, rejected []string, problem string) {
-		d.meeting.FileDropMessage = problem
+		d.meeting.Notice = problem
 		if len(rejected) > 0 {
-			d.meeting.FileDropMessage = strings.TrimPrefix(problem+"\n"+unsupportedFilesText(rejected), "\n")
+			d.meeting.Notice = strings.TrimPrefix(problem+"\n"+unsupportedFilesText(rejected), "\n")
 		}
 		d.host.Refresh()
 		switch {

@@ -59,6 +59,10 @@ func TestNextStepLeadsFromAnEmptyDraftToSending(t *testing.T) {
 		if b.AssertCalls(); !b.ShowsText(i18n.T("desk.send_blocked")) || !b.ShowsText(i18n.N("desk.lacking_uploads", 1)) {
 			t.Error("the reason for not sending is not shown")
 		}
+		b.Fake.View.PublishProblems, b.Fake.View.CanPublish = nil, true
+		if b.Host.Refresh(); b.ShowsText(i18n.T("desk.send_blocked")) {
+			t.Error("the reason is still shown after the upload")
+		}
 	})
 }
 

@@ -19,13 +19,13 @@ type Session struct {
 	Host *pane.Host
 	ID   string
 	// View is the meeting's data as read by the last call of Reload.
-	View            admin.MeetingEditorView
-	SelectedItemID  meeting.ItemID
-	RefusalCode     string // error code of the last command that has no form of its own
-	FileDropMessage string // message about the last file drop
-	History         UndoHistory
-	commands        device.Submitter
-	loadView        func(meetingID string) admin.MeetingEditorView
+	View           admin.MeetingEditorView
+	SelectedItemID meeting.ItemID
+	RefusalCode    string // error code of the last command that has no form of its own
+	Notice         string // informational message, such as why a dropped file was refused
+	History        UndoHistory
+	commands       device.Submitter
+	loadView       func(meetingID string) admin.MeetingEditorView
 }
 
 // New creates the editing session of a meeting. The load function must return the meeting's current view model. Call
@@ -41,6 +41,9 @@ func (m *Session) Submit(cmd meeting.Command) error { return m.commands.Submit(m
 func (m *Session) Reload() {
 	m.View = m.loadView(m.ID)
 	m.updateUnsentNotice()
+	if (m.View.CanPublish || m.View.Phase != meeting.Draft) && m.Notice == i18n.T("desk.send_blocked") {
+		m.Notice = "" // its cause, such as an upload, has ended
+	}
 }
 
 // ItemTitle returns the title of an item, or the translated placeholder if the user may not read it.
@@ -68,7 +71,7 @@ func (m *Session) ShowCommandResult(err error) {
 
 // SetNotice shows an informational message. An empty message clears it.
 func (m *Session) SetNotice(message string) {
-	m.FileDropMessage = message
+	m.Notice = message
 	m.Host.Refresh()
 }
 

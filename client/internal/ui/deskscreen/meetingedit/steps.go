@@ -65,18 +65,17 @@ func (m *Session) inSequence(commands []func() error) func() error {
 // NoticesModel returns everything that Notices depends on.
 func (m *Session) NoticesModel() any {
 	v := m.View
-	return []any{v.CanEdit, m.RefusalCode, m.FileDropMessage, m.History.noticeText(), m.History.CanUndo(), m.History.CanRedo()}
+	return []any{v.CanEdit, m.RefusalCode, m.Notice, m.History.noticeText(), m.History.CanUndo(), m.History.CanRedo()}
 }
 
-// Notices returns the banners for the bottom of a page: the last refusal, the message about
-// dropped files, and the last step with its undo button.
+// Notices returns the banners for the bottom of a page: the last refusal, the notice, and the last step with its undo button.
 func (m *Session) Notices() []fyne.CanvasObject {
 	var banners []fyne.CanvasObject
 	if m.RefusalCode != "" {
 		banners = append(banners, widget.NewBanner(widget.BannerError, i18n.Refusal(m.RefusalCode), i18n.T("common.close"), func() { m.ShowCommandResult(nil) }))
 	}
-	if m.FileDropMessage != "" {
-		banners = append(banners, widget.NewBanner(widget.BannerNotice, m.FileDropMessage, i18n.T("common.close"), func() { m.SetNotice("") }))
+	if m.Notice != "" {
+		banners = append(banners, widget.NewBanner(widget.BannerNotice, m.Notice, i18n.T("common.close"), func() { m.SetNotice("") }))
 	}
 	if b := m.UndoBanner(); b != nil {
 		banners = append(banners, b)
