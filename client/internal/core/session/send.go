@@ -30,9 +30,10 @@ const (
 // exportTimeout is how long the server may take to rotate a large scan, or to summarise many notes.
 const exportTimeout = 5 * time.Minute
 
-// slowCalls rewrite or read whole documents, and have exportTimeout.
+// slowCalls write or read whole documents, and have exportTimeout.
 var slowCalls = []protocol.Template{protocol.Template(protocol.RotatePages), protocol.Template(protocol.GetNoteSummary),
-	protocol.Template(protocol.ReadAnnotatedCopy), protocol.Template(protocol.TimestampDocument), protocol.Template(protocol.GetArchiveContents)}
+	protocol.Template(protocol.ReadAnnotatedCopy), protocol.Template(protocol.TimestampDocument), protocol.Template(protocol.GetArchiveContents),
+	protocol.Template(protocol.GetDraftPage)}
 
 // Fetch sends a request and returns its reply; see Server.Send.
 func Fetch[Reply any](ctx context.Context, s *Server, request protocol.Request[Reply]) (Reply, error) {
