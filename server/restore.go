@@ -60,7 +60,7 @@ var vietnameseRestoreErrors = []struct {
 	{backup.ErrDamaged, "Bản sao lưu bị hỏng. Hãy chọn tệp .json của một bản cũ hơn."},
 	{backup.ErrPreReleaseFormat, "Bản sao lưu do một phiên bản thử nghiệm tạo ra; phiên bản này không đọc được."},
 	{backup.ErrNoBackup, "Thư mục này không có bản sao lưu nào, hoặc không có bản nào dùng khóa này."},
-	{backup.ErrSeveralServers, "Thư mục này có bản sao lưu của nhiều máy chủ. Hãy chọn một trong các thư mục dưới đây."},
+	{backup.ErrSeveralServers, "Thư mục này có bản sao lưu của nhiều máy chủ, hoặc của trước và sau một lần khôi phục. Hãy chọn một trong các thư mục dưới đây (giờ ghi theo UTC)."},
 	{fs.ErrNotExist, "Không tìm thấy tệp hoặc thư mục. Hãy kiểm tra đường dẫn và ổ đĩa."},
 	{fs.ErrPermission, "Không đủ quyền. Hãy chạy lại với quyền quản trị của máy."},
 	{nil, "Không khôi phục được."},
