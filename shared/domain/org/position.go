@@ -3,6 +3,7 @@ package org
 import (
 	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 )
 
@@ -77,6 +78,9 @@ func TitleWithUnit(title, unit string) string {
 	if completed, ok := completeWithUnit(title, unit); ok {
 		return completed
 	}
+	if abbreviatesUnit(title, withoutLocality(unitKey)) {
+		return title
+	}
 	const sharedWords = 4 // as in "ủy ban nhân dân": the title names the unit in other words
 	for i := 0; i+sharedWords <= len(unitKey); i++ {
 		if has(unitKey[i : i+sharedWords]...) {
@@ -87,11 +91,40 @@ func TitleWithUnit(title, unit string) string {
 	if name := withoutLocality(unitKey); !namesDepartment && len(name) > 2 && has(name[len(name)-2:]...) {
 		return title // as in "Chỉ huy trưởng Quân sự" of "Ban Chỉ huy Quân sự xã"
 	}
-	namesCouncil := has("hội", "đồng", "nhân", "dân") && !isLocality(unitKey)        // "Đại biểu HĐND" may continue with "xã Tân Lập"
-	if namesDepartment || namesCouncil || has("ban") || has("xã") || has("phường") { // the title names another unit
+	namesCouncil := has("hội", "đồng", "nhân", "dân") && !isLocality(unitKey)                                           // "Đại biểu HĐND" may continue with "xã Tân Lập"
+	if namesDepartment || namesCouncil || slices.ContainsFunc(unitNouns, func(noun string) bool { return has(noun) }) { // another unit
 		return title + ", " + unit
 	}
 	return title + " " + unit
+}
+
+// unitNouns show that a title names a unit of its own. Most are kinds of village or neighbourhood.
+var unitNouns = []string{"ban", "xã", "phường", "thôn", "ấp", "khóm", "xóm", "khu phố", "tổ dân phố", "tdp"}
+
+// abbreviatesUnit reports whether a title has the whole name of a unit, with initials in capitals for some of its words:
+// "Tổ trưởng TDP 3" for "Tổ dân phố 3". unitKey holds the words of a UnitKey.
+func abbreviatesUnit(title string, unitKey []string) bool {
+	isSeparator := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	standsFor := func(part, word string) bool {
+		initial, _ := utf8.DecodeRuneInString(word)
+		return part == word || part == string(initial) && unicode.IsLetter(initial)
+	}
+	isConjunction := func(word string) bool { return word == "và" }
+	name := slices.DeleteFunc(strings.FieldsFunc(strings.Join(unitKey, " "), isSeparator), isConjunction)
+	var parts []string // words, and single letters for initials
+	for _, word := range strings.FieldsFunc(title, isSeparator) {
+		if word == strings.ToUpper(word) && word != strings.ToLower(word) {
+			parts = append(parts, strings.Split(strings.ToLower(word), "")...)
+		} else if !isConjunction(word) {
+			parts = append(parts, NameKey(word))
+		}
+	}
+	for from := 0; len(name) > 1 && from+len(name) <= len(parts); from++ {
+		if slices.EqualFunc(parts[from:from+len(name)], name, standsFor) {
+			return true
+		}
+	}
+	return false
 }
 
 // completeWithUnit finds the last of the comma-separated titles that ends with the first words of the unit, and appends the

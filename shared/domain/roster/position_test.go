@@ -65,6 +65,17 @@ func TestFullPositionNamesTheUnitOnce(t *testing.T) {
 		{"Ủy viên Ủy ban, Chỉ huy trưởng", "Ban Chỉ huy Quân sự", "Ủy viên Ủy ban, Chỉ huy trưởng, Ban Chỉ huy Quân sự"},
 		{"Phó Bí thư Đảng ủy, Chủ tịch", "Ủy ban nhân dân xã Tân Lập", "Phó Bí thư Đảng ủy, Chủ tịch Ủy ban nhân dân xã Tân Lập"},
 		{"Bí thư Đảng ủy", "Ủy ban nhân dân tỉnh", "Bí thư Đảng ủy Ủy ban nhân dân tỉnh"},
+		{"Bí thư chi bộ, Tổ trưởng TDP 3", "Tổ dân phố 3", "Bí thư chi bộ, Tổ trưởng TDP 3"},
+		{"Tổ trưởng TDP 3", "Tổ dân phố 31", "Tổ trưởng TDP 3, Tổ dân phố 31"},
+		{"Trưởng ban KT-NS", "Ban Kinh tế - Ngân sách", "Trưởng ban KT-NS"},
+		{"Trưởng phòng VH&XH", "Phòng Văn hóa và Xã hội", "Trưởng phòng VH&XH"},
+		{"UV UBND - Trưởng CA xã", "Công an xã Tân Lộc", "UV UBND - Trưởng CA xã"},
+		{"Chỉ huy trưởng BCHQS", "Ban Chỉ huy Quân sự", "Chỉ huy trưởng BCHQS"},
+		{"Trưởng phòng KT", "Sở Khoa học và Công nghệ", "Trưởng phòng KT, Sở Khoa học và Công nghệ"},
+		{"GĐ", "Sở Y tế", "GĐ Sở Y tế"},
+		{"Trưởng thôn Đông", "Tổ đại biểu số 2", "Trưởng thôn Đông, Tổ đại biểu số 2"},
+		{"Trưởng thôn", "Thôn Đông", "Trưởng thôn Đông"},
+		{"Bí thư chi bộ", "Thôn Đông", "Bí thư chi bộ Thôn Đông"},
 		{"", "Sở Y tế", "Sở Y tế"},
 	} {
 		if got := (Person{Position: c[0], Unit: c[1]}).FullPosition(); got != c[2] || org.TitleWithUnit(got, c[1]) != got {
