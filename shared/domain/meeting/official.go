@@ -57,7 +57,8 @@ func (s State) NextOfficialStep(who PersonID, ref OfficialRef, now time.Time) of
 		return official.StepNone
 	}
 	doc, viewer := s.OfficialDocument(ref), s.OfficialViewer(who, ref)
-	if !s.AcceptsOfficialSubmission(ref) { // too early, or an invitation to a meeting that is over
+	awaitsIssue := ref.Type == official.OpinionRequest && doc.Latest().State == official.Approved && doc.Latest().Number.Serial > 0
+	if !s.AcceptsOfficialSubmission(ref) && !awaitsIssue { // too early, or it asks for something that is over
 		if v, _ := doc.InForce(); viewer.Receives(v) {
 			return official.StepRead
 		}

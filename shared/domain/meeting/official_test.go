@@ -142,6 +142,29 @@ func (w *meetingFixture) followNextSteps(t rapid.TB, ref meeting.OfficialRef) (s
 	return steps
 }
 
+func TestNumberedRequestRemainsANextStepAfterItsConsultation(t *testing.T) { // [O7]
+	ref := meeting.OfficialRef{Type: official.OpinionRequest}
+	steps := []official.Step{official.StepSubmit, official.StepApprove, official.StepNumber}
+	for taken, want := range map[int]string{2: "[]", 3: "[scan issue]"} {
+		c := openConsultation(t, sampleConsultationPlan())
+		w := &meetingFixture{state: c.State, now: c.now}
+		for i, who := range []meeting.PersonID{secretary, chair, secretary}[:taken] {
+			w.mustDoTrusted(t, who, w.officialCommandFor(who, ref, steps[i]))
+		}
+		c.State = w.state
+		c.reachDeadline()
+		w.state, w.now = c.State, c.now
+		var got []official.Step
+		for step := w.state.NextOfficialStep(secretary, ref, w.now); step.NeedsAction(); step = w.state.NextOfficialStep(secretary, ref, w.now) {
+			w.mustDoTrusted(t, secretary, w.officialCommandFor(secretary, ref, step))
+			got = append(got, step)
+		}
+		if fmt.Sprint(got) != want {
+			t.Errorf("after %v: %v, want %s", steps[:taken], got, want)
+		}
+	}
+}
+
 func TestNextStepsOfDigitallySignedMinutes(t *testing.T) { // [O4] [O7]
 	if got := fmt.Sprint(newClosedMeeting(t).followNextSteps(t, minutesRef)); got != "[submit approve sign sign number seal issue]" {
 		t.Errorf("steps: %s", got)
