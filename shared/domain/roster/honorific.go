@@ -16,14 +16,16 @@ const (
 	NoHonorific Honorific = ""
 	Sir         Honorific = "sir"   // ông
 	Madam       Honorific = "madam" // bà
+	// Comrade (đồng chí) is for guests, who need not be Party members and so do not get that form from their meeting.
+	Comrade Honorific = "comrade"
 )
 
-var honorificWords = map[Honorific]string{Sir: "ông", Madam: "bà"}
+var honorificWords = map[Honorific]string{Sir: "ông", Madam: "bà", Comrade: "đồng chí"}
 
 // IsValid reports whether h is one of the constants.
 func (h Honorific) IsValid() bool { return h == NoHonorific || h.Word() != "" }
 
-// Word returns "ông", "bà" or "".
+// Word returns "ông", "bà", "đồng chí" or "".
 func (h Honorific) Word() string { return honorificWords[h] }
 
 // Before returns a name with the form of address, if there is one: "bà Vũ Thị Mai".
@@ -37,7 +39,8 @@ var namePrefixes = map[string]Honorific{"ông": Sir, "bà": Madam, "ông bà": "
 // and counts as one if the second cell contradicts or repeats it.
 func ParseName(nameCell, honorificCell string) (string, Honorific) {
 	cell := text.FoldedForm(honorificCell)
-	given := map[string]Honorific{"ong": Sir, "nam": Sir, "mr": Sir, "ba": Madam, "nu": Madam, "ms": Madam, "mrs": Madam}[cell]
+	given := map[string]Honorific{"ong": Sir, "nam": Sir, "mr": Sir, "ba": Madam, "nu": Madam, "ms": Madam, "mrs": Madam,
+		"dong chi": Comrade}[cell]
 	words := strings.Fields(nameCell)
 	for n := min(2, len(words)-1); n > 0; n-- {
 		if h, ok := namePrefixes[org.NameKey(strings.Join(words[:n], " "))]; ok && (h != Sir || given == "" || cell == "nam") {

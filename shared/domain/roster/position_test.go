@@ -103,6 +103,11 @@ func TestMatcher(t *testing.T) { // [U9]
 			t.Errorf("%q: %+v", row, got)
 		}
 	}
+	for h := range honorificWords { // as in an exported staff list
+		if _, got := ParseName("Vũ Hà", h.Word()); got != h {
+			t.Errorf("%s is read as %q", h.Word(), got)
+		}
+	}
 	if name, h := ParseName("Ông Thị Lan", "Nữ"); name != "Ông Thị Lan" || h != Madam {
 		t.Errorf("the family name Ông: %s, %s", name, h)
 	}

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
 func TestGuestIsNeverAddressedAsComrade(t *testing.T) {
@@ -16,6 +17,8 @@ func TestGuestIsNeverAddressedAsComrade(t *testing.T) {
 		{"", meeting.Participant{}, meeting.Comrade},
 		{"", guest, meeting.Deputy},
 		{meeting.Comrade, guest, meeting.Deputy},
+		{"", meeting.Participant{WholeMeetingGuest: true}, meeting.Deputy},
+		{"", meeting.Participant{WholeMeetingGuest: true, Honorific: roster.Comrade}, meeting.Comrade},
 		{meeting.SirMadam, guest, meeting.SirMadam},
 	} {
 		var s meeting.State

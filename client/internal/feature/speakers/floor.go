@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
 // SpeakerQueueView is the view model of the current speaker and the speaker queue of the running item.
@@ -63,11 +64,12 @@ type WaitingSpeaker struct {
 	FormOfAddress meeting.FormOfAddress
 }
 
-// formOfAddress returns how the chair addresses p. A guest may not be a party member, and is never called "comrade".
+// formOfAddress returns how the chair addresses p. A guest need not be a Party member, and is called "comrade" only if
+// that is recorded.
 func formOfAddress(s meeting.State, p meeting.Participant) meeting.FormOfAddress {
 	form := cmp.Or(s.Address, meeting.Comrade)
 	switch {
-	case form == meeting.Comrade && p.HasRole(meeting.Guest):
+	case form == meeting.Comrade && p.IsGuest() && p.Honorific != roster.Comrade:
 		return meeting.Deputy
 	case form == meeting.Deputy && !p.Member: // in a council, only the elected are deputies
 		return meeting.SirMadam

@@ -7,6 +7,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
+var honorificKeys = map[roster.Honorific]string{roster.Sir: "address.sir", roster.Madam: "address.madam", roster.Comrade: "address.comrade"}
+
 // AddressedName returns a person's name with the form of address, such as "đồng chí Lê Đức Thắng".
 func AddressedName(form meeting.FormOfAddress, p device.PersonRow) string {
 	switch form {
@@ -14,7 +16,7 @@ func AddressedName(form meeting.FormOfAddress, p device.PersonRow) string {
 		if p.Honorific == roster.NoHonorific {
 			return p.Name
 		}
-		return i18n.T(map[roster.Honorific]string{roster.Sir: "address.sir", roster.Madam: "address.madam"}[p.Honorific], p.Name)
+		return i18n.T(honorificKeys[p.Honorific], p.Name)
 	case meeting.Deputy:
 		return i18n.T("address.deputy", p.Name)
 	default:

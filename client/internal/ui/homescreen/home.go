@@ -108,7 +108,8 @@ func (v *Page) buildHeader() fyne.CanvasObject {
 	return widget.Row(theme.Gap, 0, widget.Column(0, above, widget.NewText(v.greeting(), widget.StyleTitle)), search)
 }
 
-var greetingKeys = map[roster.Honorific]string{roster.Sir: "home.greeting_sir", roster.Madam: "home.greeting_madam"}
+var greetingKeys = map[roster.Honorific]string{roster.Sir: "home.greeting_sir", roster.Madam: "home.greeting_madam",
+	roster.Comrade: "home.greeting_comrade"}
 
 // greeting uses the form of address of the next meeting, or else of the last one. A guest, and a person
 // without meetings, gets their recorded honorific or none.

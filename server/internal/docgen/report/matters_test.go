@@ -9,6 +9,7 @@ import (
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 )
 
@@ -151,6 +152,9 @@ func TestNoticeMarksWhatChangedAfterTheConclusion(t *testing.T) {
 	withGuest := MeetingData{Meeting: record.Meeting{People: []record.Person{guest}}}
 	if got := withGuest.assigneeName(task.Party{Person: "ha", Name: "Vũ Hà"}); got != "Vũ Hà" {
 		t.Errorf("a guest is named %q", got)
+	}
+	if guest.Honorific = roster.Comrade; withGuest.nameWithHonorific(guest) != "đồng chí Vũ Hà" {
+		t.Errorf("a guest who is recorded as a comrade is named %q", withGuest.nameWithHonorific(guest))
 	}
 }
 

@@ -49,8 +49,8 @@ func (s MeetingData) documentTime() time.Time {
 }
 
 // nameWithHonorific returns a person's form of address, name and position, starting in lower case: "đồng chí Nguyễn
-// Văn Hùng, Chủ tịch UBND xã". It returns "" for an unknown person. Guests are never addressed as comrades, and only
-// members as deputies. Everybody else gets their recorded form of address, or none.
+// Văn Hùng, Chủ tịch UBND xã". It returns "" for an unknown person. A meeting's form of address does not make guests
+// comrades, and makes only members deputies. Everybody else gets their recorded form of address, or none.
 func (s MeetingData) nameWithHonorific(p record.Person) string {
 	name := p.Honorific.Before(p.Name)
 	switch form := cmp.Or(s.Meeting.Address, meeting.Comrade); {

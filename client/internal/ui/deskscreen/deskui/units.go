@@ -67,8 +67,9 @@ func ChooseUnitFromTree(f *form.Form, in *form.Input, s org.State, first string)
 
 // NewHonorificDropDown creates the choice of a person's form of address.
 func NewHonorificDropDown(selected roster.Honorific) *IDDropDown[roster.Honorific] {
-	keys := map[roster.Honorific]string{roster.NoHonorific: "units.not_chosen", roster.Sir: "desk.honorific_sir", roster.Madam: "desk.honorific_madam"}
-	return NewIDDropDown(i18n.T("desk.honorific"), []roster.Honorific{roster.NoHonorific, roster.Sir, roster.Madam}, selected,
+	keys := map[roster.Honorific]string{roster.NoHonorific: "units.not_chosen", roster.Sir: "desk.honorific_sir", roster.Madam: "desk.honorific_madam",
+		roster.Comrade: "desk.address_comrade"}
+	return NewIDDropDown(i18n.T("desk.honorific"), []roster.Honorific{roster.NoHonorific, roster.Sir, roster.Madam, roster.Comrade}, selected,
 		func(h roster.Honorific) dropdown.Option { return dropdown.Option{Label: i18n.T(keys[h])} })
 }
 
