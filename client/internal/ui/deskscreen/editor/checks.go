@@ -79,12 +79,23 @@ func (ed *Editor) fixPublishProblem(c admin.PublishProblem) {
 		ed.options.OnOpenBody(ed.Meeting.View.Form.Body)
 	case c.MessageKey == "desk.lacking_issuing":
 		ed.options.OnOpenIssuing(ed.Meeting.View.Form.Body)
+	case c.MessageKey == "desk.lacking_honorific":
+		ed.openGuestWithoutHonorific()
 	case c.MessageKey == "desk.lacking_time":
 		ed.detailsForms.Open()
 	case c.MessageKey == "desk.lacking_unit_admin":
 		ed.participants.OpenInvitedUnits()
 	default:
 		ed.show(ed.peopleTab)
+	}
+}
+
+// openGuestWithoutHonorific opens the form of the first such guest, or says who can fill it in.
+func (ed *Editor) openGuestWithoutHonorific() {
+	people := ed.Meeting.View.People
+	at := slices.IndexFunc(people, func(p admin.ParticipantRow) bool { return p.IsGuest() && p.Honorific == "" })
+	if at >= 0 && !ed.options.OnOpenPerson(people[at].Person) {
+		ed.Meeting.SetNotice(i18n.T("desk.honorific_help", people[at].Name))
 	}
 }
 

@@ -31,6 +31,8 @@ type Options struct {
 	Votes VotesPanel
 	// ShowTab brings one of the editor's tabs to the front.
 	ShowTab func(pane.Tab)
+	// OnOpenPerson shows a person's form in the staff list, and reports whether the user may edit it.
+	OnOpenPerson func(meeting.PersonID) bool
 	// OnOpenRules shows the room's voting rules.
 	OnOpenRules func()
 	// OnOpenBody shows the form of a body, and OnOpenIssuing the issuing data of its meetings.

@@ -122,6 +122,24 @@ func TestSendingOfflinePromisesNoEmail(t *testing.T) {
 	})
 }
 
+func TestGuestWithoutFormOfAddressLeadsToTheStaffList(t *testing.T) {
+	v := desktest.DraftMeetingView()
+	v.PublishProblems = []admin.PublishProblem{{MessageKey: "desk.lacking_honorific", Count: 1}}
+	v.People = []admin.ParticipantRow{{Participant: meeting.Participant{Person: "an", Name: "Lê An", Member: true}, RoleMessageKey: "role.member"},
+		{Participant: meeting.Participant{Person: "hoa", Name: "Đỗ Hòa", WholeMeetingGuest: true}, RoleMessageKey: "role.guest"}}
+	for _, mayEdit := range []bool{true, false} {
+		suite.Run(t, v, func(b harness) {
+			var opened meeting.PersonID
+			b.UI.options.OnOpenPerson = func(id meeting.PersonID) bool { opened = id; return mayEdit }
+			b.ShowTab("desk.tab_invitation")
+			b.TapCard(i18n.N("desk.lacking_honorific", 1))
+			if showsHelp := b.ShowsText(i18n.T("desk.honorific_help", "Đỗ Hòa")); opened != "hoa" || showsHelp == mayEdit {
+				t.Errorf("may edit %t: opened %q, shows help %t", mayEdit, opened, showsHelp)
+			}
+		})
+	}
+}
+
 func TestEveryCheckLeadsToItsCure(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.ShowTab("desk.tab_invitation")

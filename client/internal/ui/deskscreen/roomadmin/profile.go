@@ -119,6 +119,16 @@ func (x *personFields) applyRemoteChanges(base, current profile, contactsLoaded 
 	}
 }
 
+// OpenPersonForm opens a person's form. It returns false if the person is not on the roster, or if the user may not edit it.
+func (rp *Pages) OpenPersonForm(id meeting.PersonID) bool {
+	p, exists := rp.roster().Person(id)
+	if !exists || !rp.roster().CanEdit {
+		return false
+	}
+	rp.editPerson(p)
+	return true
+}
+
 // editPerson opens the autosaving form of a person on the roster.
 func (rp *Pages) editPerson(p device.PersonRow) {
 	x := newPersonFields(rp, p)
