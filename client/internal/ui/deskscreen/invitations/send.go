@@ -56,11 +56,9 @@ func (inv *Pages) sendDueEmails() { inv.sendInvitationEmails(protocol.SendInvita
 // confirmSending lists the recipients by channel, and offers to have the invitation signed and numbered first.
 func (inv *Pages) confirmSending() {
 	v, c := inv.meeting.View, pane.CanvasOf(inv.host.Stack.Object())
-	if v.Phase == meeting.Draft && !v.CanPublish {
-		inv.meeting.SetNotice(i18n.T("desk.send_blocked"))
+	if inv.meeting.RefuseSending() {
 		return
 	}
-	inv.meeting.SetNotice("")
 	isOnline := v.Status.ConnState == session.ConnLive && inv.status.IsLoaded
 	mails, isIssued := isOnline && inv.status.Value.Due > 0, inv.document().State == official.Issued
 	column := widget.Column(theme.Gap, widget.NewText(i18n.T("desk.step_send"), widget.StyleHeading))

@@ -24,6 +24,7 @@ type Session struct {
 	RefusalCode    string // error code of the last command that has no form of its own
 	Notice         string // informational message, such as why a dropped file was refused
 	History        UndoHistory
+	isSendRefused  bool // see RefuseSending
 	commands       device.Submitter
 	loadView       func(meetingID string) admin.MeetingEditorView
 }
@@ -41,9 +42,19 @@ func (m *Session) Submit(cmd meeting.Command) error { return m.commands.Submit(m
 func (m *Session) Reload() {
 	m.View = m.loadView(m.ID)
 	m.updateUnsentNotice()
-	if (m.View.CanPublish || m.View.Phase != meeting.Draft) && m.Notice == i18n.T("desk.send_blocked") {
-		m.Notice = "" // its cause, such as an upload, has ended
-	}
+	m.isSendRefused = m.isSendRefused && m.isIncompleteDraft()
+}
+
+func (m *Session) isIncompleteDraft() bool {
+	return m.View.Phase == meeting.Draft && !m.View.CanPublish
+}
+
+// RefuseSending reports whether the meeting cannot be sent yet. If so, a banner says that until the user closes it or the
+// cause, such as an upload, has ended.
+func (m *Session) RefuseSending() bool {
+	m.isSendRefused = m.isIncompleteDraft()
+	m.SetNotice("")
+	return m.isSendRefused
 }
 
 // ItemTitle returns the title of an item, or the translated placeholder if the user may not read it.

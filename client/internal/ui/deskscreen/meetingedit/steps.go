@@ -65,7 +65,7 @@ func (m *Session) inSequence(commands []func() error) func() error {
 // NoticesModel returns everything that Notices depends on.
 func (m *Session) NoticesModel() any {
 	v := m.View
-	return []any{v.CanEdit, m.RefusalCode, m.Notice, m.History.noticeText(), m.History.CanUndo(), m.History.CanRedo()}
+	return []any{v.CanEdit, m.RefusalCode, m.Notice, m.isSendRefused, m.History.noticeText(), m.History.CanUndo(), m.History.CanRedo()}
 }
 
 // Notices returns the banners for the bottom of a page: the last refusal, the notice, and the last step with its undo button.
@@ -76,6 +76,12 @@ func (m *Session) Notices() []fyne.CanvasObject {
 	}
 	if m.Notice != "" {
 		banners = append(banners, widget.NewBanner(widget.BannerNotice, m.Notice, i18n.T("common.close"), func() { m.SetNotice("") }))
+	}
+	if m.isSendRefused {
+		banners = append(banners, widget.NewBanner(widget.BannerNotice, i18n.T("desk.send_blocked"), i18n.T("common.close"), func() {
+			m.isSendRefused = false
+			m.Host.Refresh()
+		}))
 	}
 	if b := m.UndoBanner(); b != nil {
 		banners = append(banners, b)
