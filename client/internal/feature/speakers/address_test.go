@@ -7,7 +7,7 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-func TestGuestIsNeverAddressedAsComrade(t *testing.T) {
+func TestGuestIsAddressedAsComradeOnlyIfRecorded(t *testing.T) {
 	guest := meeting.Participant{Roles: []meeting.Role{meeting.Guest}}
 	for _, c := range []struct {
 		setting meeting.FormOfAddress

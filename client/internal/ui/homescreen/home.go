@@ -118,10 +118,10 @@ func (v *Page) greeting() string {
 	if past := v.data.Meetings.Past; m.ID == "" && len(past) > 0 {
 		m.MeetingRow = past[0]
 	}
-	switch {
+	switch isGuest := m.IsGuest || slices.Contains(m.Roles, meeting.Guest); { // a meeting that is not loaded has only the roles
 	case m.FormOfAddress == meeting.Deputy && m.IsMember: // a council's staff are not deputies
 		return i18n.T("home.greeting_deputy", me.Name)
-	case m.ID != "" && cmp.Or(m.FormOfAddress, meeting.Comrade) == meeting.Comrade && !slices.Contains(m.Roles, meeting.Guest):
+	case m.ID != "" && cmp.Or(m.FormOfAddress, meeting.Comrade) == meeting.Comrade && !isGuest:
 		return i18n.T("home.greeting_comrade", me.Name)
 	}
 	return i18n.T(cmp.Or(greetingKeys[me.Honorific], "home.greeting"), me.Name)

@@ -128,6 +128,11 @@ func TestGreeting(t *testing.T) {
 			t.Errorf("%s is not greeted with %q", role, want)
 		}
 	}
+	f := screentest.SignedInFake()
+	f.MeetingsView.Me.Honorific, f.MeetingView.Me.WholeMeetingGuest = roster.Madam, true
+	if !screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize).ShowsText("Kính chào bà Đặng") {
+		t.Error("a guest of the whole meeting does not get the recorded form of address")
+	}
 }
 
 func TestEmptyInboxDoesNotContradictTheWaitingBar(t *testing.T) {

@@ -22,7 +22,7 @@ const maxCovers = 3
 // nextMeeting is the model of the meeting at the top of the home screen. Only MeetingRow is set until the meeting is loaded.
 type nextMeeting struct {
 	agenda.MeetingRow
-	IsMember                              bool
+	IsMember, IsGuest                     bool
 	CurrentNumber                         string // of the item being discussed, or ""
 	VoteCount, DocumentCount, OpenedCount int
 	Covers                                []agenda.DocumentRow
@@ -35,7 +35,7 @@ func (a *Area) loadNextMeeting(row agenda.MeetingRow, priority []agenda.ReadingL
 	if row.ID == "" || !row.IsInCurrentRoom() || !m.Exists {
 		return out
 	}
-	out.FormOfAddress, out.IsMember, out.ItemCount = m.FormOfAddress, m.Me.Member, 0
+	out.FormOfAddress, out.IsMember, out.IsGuest, out.ItemCount = m.FormOfAddress, m.Me.Member, m.Me.IsGuest(), 0
 	var documents []agenda.DocumentRow
 	isRestricted := map[meeting.ItemID]bool{}
 	for _, i := range m.Items {
