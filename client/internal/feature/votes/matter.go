@@ -21,6 +21,8 @@ type VoteInMatter struct {
 	// TextTitle and TextVersion name the document that is or would now be voted on. TextTitle is "" if there is none.
 	TextTitle   string
 	TextVersion int
+	// AdoptsWithoutDraft is the result of meeting.VotePlan.AdoptsWithoutDraft.
+	AdoptsWithoutDraft bool
 	// Elected names the winners of an election up to this round.
 	Elected poll.Phrase
 	// IsReplaced is true if a further round counts instead of this announced vote.
@@ -48,7 +50,7 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll p
 	out.VoteInMatter = VoteInMatter{Kind: v.Plan.Kind, EarlierRounds: v.EarlierRounds, Elected: m.ElectedAfter(v.ID),
 		TextTitle: doc.Title, TextVersion: cmp.Or(v.TextVersion, doc.LatestVersion().Number), IsReplaced: isAnnounced && !m.Counts(v.ID),
 		IsManual: v.IsManual(), Recounts: v.Recounts, PlanDigest: v.Plan.Digest(), HeadTeller: v.HeadTeller,
-		CanAnnul: isAnnounced && c.State.MayChair(c.Me) && c.State.Phase != meeting.Closed}
+		CanAnnul: isAnnounced && c.State.MayChair(c.Me) && c.State.Phase != meeting.Closed, AdoptsWithoutDraft: v.Plan.AdoptsWithoutDraft()}
 	out.CanAppointTellers = (v.Plan.Poll.Mode == poll.Secret || v.Plan.Kind == meeting.Election || out.IsManual) &&
 		!v.State.IsVoid() && c.State.Phase != meeting.Draft && c.WouldAcceptCommand(meeting.AppointTellers{Item: item, Vote: v.ID})
 	out.AwaitsAmendedText = isAnnounced && c.awaitsAmendedText(item, v.Plan)

@@ -144,7 +144,7 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 
 // lacksDraft reports whether an adoption names no draft although one can be chosen, for example after a later upload.
 func (d *SecretaryPanel) lacksDraft(r votes.VoteRow) bool {
-	return r.CanEdit && r.Kind == meeting.Adoption && r.Method == poll.Approve && r.TextTitle == "" && len(d.item.Documents) > 0
+	return r.CanEdit && r.AdoptsWithoutDraft && len(d.item.Documents) > 0
 }
 
 func (d *SecretaryPanel) openVotePage(vote votes.VoteRow) { d.chairPanel.OpenVotePage(vote.VoteRef) }

@@ -188,15 +188,14 @@ func TestSecretaryIsLedToTheRunningVote(t *testing.T) {
 
 func TestDeskWarnsOfAdoptionWithoutDraft(t *testing.T) {
 	row, item := preparedVoteRow(), testItem()
-	row.Kind, row.Method, row.CanEdit = meeting.Adoption, poll.Approve, true
+	row.CanEdit = true
 	o := &fakeVotePanelActions{view: votesView(row)}
 	d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
 	for _, step := range []struct {
-		documents int
-		draft     string
-		warns     bool
-	}{{0, "", false}, {1, "", true}, {1, "Dự thảo", false}} {
-		item.Documents, o.view.Votes[0].TextTitle = make([]agenda.DocumentRow, step.documents), step.draft
+		documents       int
+		hasDraft, warns bool
+	}{{0, false, false}, {1, false, true}, {1, true, false}} {
+		item.Documents, o.view.Votes[0].AdoptsWithoutDraft = make([]agenda.DocumentRow, step.documents), !step.hasDraft
 		if d.Refresh("m", item); showsText(canvas, i18n.T("vote.desk.no_draft")) != step.warns {
 			t.Errorf("want %+v", step)
 		}
