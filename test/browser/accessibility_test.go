@@ -220,6 +220,7 @@ func TestMeetingWithScreenReaderAndKeyboard(t *testing.T) {
 	b.pressButton(label("common.more"))
 	b.waitForRole("button", label("reader.text"))
 	b.checkWithAxe("reader's tools")
+	b.waitFor("old messages leave the live region", func() bool { return b.text("#announcements") == "" })
 	b.assertNoConsoleErrors()
 }
 

@@ -10,6 +10,7 @@
   var client = null; // focus, press and flush; each takes a node ID
   var focusID = 0; // the node that has the focus; for a text field, the focus is really in the shared input element
   var rendering = false;
+  var announcementMillis = 15000, announcementTimer = 0;
 
   function isSharedInput(element) {
     return element.id === "keyboard" || element.id === "keyboard-lines";
@@ -98,6 +99,9 @@
       line.textContent = message;
       return line;
     }));
+    // A reader who browses the page later must not find a message that has stopped being true, such as a lost connection.
+    clearTimeout(announcementTimer);
+    if (messages.length) announcementTimer = setTimeout(announce, announcementMillis, []);
   }
 
   function render(json) {
