@@ -27,6 +27,11 @@ func (s MeetingData) Resolution(matter meeting.Matter) decree30.Document {
 		out.Body = append(out.Body, decree30.BlockGroup{ID: id, Blocks: []decree30.Block{decree30.Text{Center: isCentered, Runs: runs}}})
 	}
 	add("body", true, decree30.Run{Text: strings.ToUpper(body), Bold: true})
+	closing := ""
+	if term, session := sessionOf(s.Meeting.Title); s.isCouncil() && session != "" && !last.Plan.InAdvance {
+		add("session", true, decree30.Run{Text: strings.ToUpper(strings.TrimPrefix(term+", "+session, ", ")), Bold: true})
+		closing = adoptionSentence(matter, strings.TrimSpace(body+" "+term)+", "+session, last.Closed.In(s.Zone))
+	}
 	add("law", false, decree30.Run{Text: "Căn cứ Luật Tổ chức chính quyền địa phương số 72/2025/QH15;", Italic: true})
 	if r := last.Result.Rule; (r.Confirmed || r.Set == poll.RuleSetConfidence) && r.Source != "" {
 		add("source", false, decree30.Run{Text: "Căn cứ " + r.Source + ";", Italic: true})
@@ -37,9 +42,41 @@ func (s MeetingData) Resolution(matter meeting.Matter) decree30.Document {
 	if len(last.Plan.Poll.Grades) > 0 {
 		out.Body = append(out.Body, gradesTable(s.voteReportFor(record.Vote{Voting: last}), false))
 	}
-	add("last", false, decree30.Run{Text: "Điều 2. ", Bold: true},
-		decree30.Run{Text: "Các cơ quan, đơn vị và cá nhân liên quan chịu trách nhiệm thi hành Nghị quyết này./."})
+	const duty = "Các cơ quan, đơn vị và cá nhân liên quan chịu trách nhiệm thi hành Nghị quyết này."
+	if article := (decree30.Run{Text: "Điều 2. ", Bold: true}); closing == "" {
+		add("last", false, article, decree30.Run{Text: duty + "/."})
+	} else {
+		add("last", false, article, decree30.Run{Text: duty})
+		add("adopted", false, decree30.Run{Text: closing})
+	}
 	return s.issue(official.Resolution, out, time.Time{})
+}
+
+var (
+	termInTitle    = regexp.MustCompile(`(?i)kh(?:óa|oá) ([IVXL]+|\d+)(?:$|[^\pL\d])`)
+	sessionInTitle = regexp.MustCompile(`(?i)^kỳ họp ((?:thứ|lần thứ|chuyên đề|thường lệ|bất thường)[^,;:–-]*?)` +
+		`\.?(?:$|\s*[,;:–-]| (?:của|hđnd|hội đồng|khóa|khoá|nhiệm kỳ)(?: |$))`)
+)
+
+// sessionOf quotes a council's term and session from the meeting's title, such as "khóa II" and "kỳ họp thứ năm". Each is ""
+// if the title does not state it in the usual words.
+func sessionOf(title string) (term, session string) {
+	if m := termInTitle.FindStringSubmatch(title); m != nil {
+		term = "khóa " + m[1]
+	}
+	if m := sessionInTitle.FindStringSubmatch(title); m != nil && strings.Count(m[1], "(") == strings.Count(m[1], ")") {
+		session = "kỳ họp " + strings.ToLower(m[1])
+	}
+	return term, session
+}
+
+// adoptionSentence ends a council's resolution. Only an adoption is a vote on the resolution itself; after an election or
+// another vote, the council has decided only its content.
+func adoptionSentence(matter meeting.Matter, council string, decided time.Time) string {
+	if matter.Kind == meeting.Adoption {
+		return "Nghị quyết này đã được " + council + " thông qua " + datefmt.LongDate(decided) + "./."
+	}
+	return "Nội dung Nghị quyết này đã được " + council + " quyết định " + datefmt.LongDate(decided) + "./."
 }
 
 // resolutionGround says how and on which days the matter was decided.
