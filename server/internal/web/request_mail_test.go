@@ -95,6 +95,31 @@ func TestApproverAndSignerAreMailedOnce(t *testing.T) { // [O17]
 	f.wantLastEmail("Trình duyệt Biên bản nội dung 2", "nhân sự")
 }
 
+func TestRequestForApprovalNamesOnlyAVotesSubject(t *testing.T) { // [O17]
+	f := newOfficialFixture(t, servertest.New(t))
+	f.setAddresses()
+	f, _ = f.withSession(official.CommitteeBody, f.chair)
+	report, today := meeting.OfficialRef{Type: official.Report, Key: "figures"}, org.DateOf(f.room.Now())
+	f.configure(report, official.Settings{Subject: "Xem xét kỷ luật", Statistics: org.Period{From: today, Until: today}})
+	var mailed []string
+	for _, c := range []struct {
+		ref          meeting.OfficialRef
+		draft        meeting.Handling
+		want, hidden string
+	}{
+		{meeting.OfficialRef{Type: official.Resolution, Key: "i1.v"}, meeting.Handling{}, "Trình duyệt Nghị quyết: Thông qua dự toán", "đầu tư"},
+		{meeting.OfficialRef{Type: official.Resolution, Key: "i2.v"}, meeting.Handling{Watermark: true}, "Trình duyệt Nghị quyết: Kỳ họp", "đầu tư"},
+		{report, meeting.Handling{}, "Trình duyệt Báo cáo: Kỳ họp", "kỷ luật"},
+	} {
+		f.step(f.secretary, c.ref, "/submit", protocol.SubmitOfficial{Version: 1})
+		f.secretary.runCommand(f.meetingID, meeting.SetDocumentHandling{Item: "i2", Document: "d", Handling: c.draft})
+		f.restart(true)
+		mailed = append(mailed, servertest.Chair)
+		f.wantEmails(mailed...)
+		f.wantLastEmail(c.want, c.hidden)
+	}
+}
+
 func TestMembersAreMailedOnceWhenAskedForComments(t *testing.T) { // [O17]
 	f := newOfficialFixture(t, servertest.New(t))
 	f.setAddresses()

@@ -36,12 +36,13 @@ func (s Service) officialRequests(state meeting.State, room roster.State, now ti
 		if step == official.StepSign {
 			where = " số văn bản trong ứng dụng Phòng họp không giấy, hoặc ký bản giấy do thư ký trình."
 		}
-		name := state.OfficialTitle(v) // without the subject, which may be the title of a confidential draft
+		name := state.OfficialTitle(v)
+		subject, about := s.describeDraft("Trình "+verb, state, v)
 		out = append(out, request{
 			requestID: requestID{Topic: requestTopic(step, ref), Occasion: previous.At.UnixMilli()},
 			people:    people, expires: previous.At.Add(deliveryPeriod),
-			subject: s.subject("Trình "+verb+" "+name, state),
-			text: name + " đang chờ " + formOfAddress(state) + verb + ".\n" + s.titleLine(state) +
+			subject: subject,
+			text: name + " đang chờ " + formOfAddress(state) + verb + ".\n" + about +
 				"\nKính đề nghị " + formOfAddress(state) + "xem xét, " + verb + where,
 		}, s.commentRequest(state, v, now))
 	}
@@ -50,18 +51,28 @@ func (s Service) officialRequests(state meeting.State, room roster.State, now ti
 
 // commentRequest asks the members who have not commented yet, once for each deadline.
 func (s Service) commentRequest(state meeting.State, v meeting.OfficialVersion, now time.Time) request {
-	name := state.OfficialTitle(v)
+	subject, about := s.describeDraft("Lấy ý kiến dự thảo", state, v)
 	return request{
 		requestID: requestID{Topic: requestTopic(official.StepComment, v.Ref), Occasion: v.CommentsUntil.UnixMilli()},
 		people: slices.DeleteFunc(slices.Sorted(maps.Keys(state.People)), func(who roster.PersonID) bool {
 			return state.NextOfficialStep(who, v.Ref, now) != official.StepComment
 		}),
 		expires: v.CommentsUntil,
-		subject: s.subject("Lấy ý kiến dự thảo "+name, state),
-		text: "Dự thảo " + name + " đang chờ " + formOfAddress(state) + "góp ý.\n" + s.titleLine(state) +
+		subject: subject,
+		text: "Dự thảo " + state.OfficialTitle(v) + " đang chờ " + formOfAddress(state) + "góp ý.\n" + about +
 			"\nHạn góp ý: " + datefmt.LongTimeAndDate(v.CommentsUntil.In(workday.VietnamTimeZone)) +
 			".\nKính đề nghị " + formOfAddress(state) + "đọc và góp ý trong ứng dụng Phòng họp không giấy.",
 	}
+}
+
+// describeDraft returns the subject line of a request, and the lines that say which document is meant. Before it is issued, only
+// the document of a vote is named by its subject: the body has heard that question, and a session has many such documents.
+func (s Service) describeDraft(action string, state meeting.State, v meeting.OfficialVersion) (subject, lines string) {
+	about := s.documentSubject(state, v)
+	if _, _, isOfVote := v.Ref.Vote(); !isOfVote || about == "" {
+		return s.subject(action+" "+state.OfficialTitle(v), state), s.titleLine(state)
+	}
+	return action + " " + state.OfficialTitleWithSubject(v), "Trích yếu: " + about + "\n" + s.titleLine(state)
 }
 
 func requestTopic(step official.Step, ref meeting.OfficialRef) string {

@@ -215,12 +215,19 @@ func (s Service) hasExpired(p roster.Person) bool {
 	return p.HasExpired(org.DateOf(s.Registry.Clock().Earliest()))
 }
 
-// announcementSubject names a document and its subject, or else its meeting. The subject is withheld if the file or the
-// meeting's title is, or if it may be the title of a confidential draft.
-func (s Service) announcementSubject(state meeting.State, v meeting.OfficialVersion) string {
+// documentSubject returns the subject of a document for an e-mail. It is withheld, as "", if the file or the meeting's title
+// is, or if it may be the title of a confidential draft.
+func (s Service) documentSubject(state meeting.State, v meeting.OfficialVersion) string {
 	draft, adopted, _ := state.AdoptedText(v.Ref)
-	isWithheld := !s.isAttached(v) || s.title(state) == "" || draft.Handling.IsConfidential() || s.Registry.IsConfidential(adopted.Hash)
-	if state.OfficialSubject(v.Ref, v.Version) != "" && !isWithheld {
+	if !s.isAttached(v) || s.title(state) == "" || draft.Handling.IsConfidential() || s.Registry.IsConfidential(adopted.Hash) {
+		return ""
+	}
+	return state.OfficialSubject(v.Ref, v.Version)
+}
+
+// announcementSubject names a document and its subject, or else its meeting.
+func (s Service) announcementSubject(state meeting.State, v meeting.OfficialVersion) string {
+	if s.documentSubject(state, v) != "" {
 		return state.OfficialTitleWithSubject(v)
 	}
 	return s.subject(state.OfficialTitle(v), state)
