@@ -5,8 +5,6 @@ package controller
 import (
 	"bytes"
 	"fmt"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -207,16 +205,6 @@ func TestOfflineInkIsMergedOnce(t *testing.T) {
 	if v := b.secretary.Annotations.Ink(b.meeting.id); v.SharedStrokeCount() != 20 || v.PrivateStrokeCount() != 0 {
 		t.Errorf("after all: %d shared, %d private", v.SharedStrokeCount(), v.PrivateStrokeCount())
 	}
-}
-
-// copyDir copies a cache directory, as a killed process would leave it.
-func copyDir(t *testing.T, source string) string {
-	t.Helper()
-	to := t.TempDir()
-	if err := os.CopyFS(filepath.Join(to, "device"), os.DirFS(source)); err != nil {
-		t.Fatal(err)
-	}
-	return filepath.Join(to, "device")
 }
 
 func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
