@@ -33,6 +33,9 @@ func TestDeskIsDownloadedOnlyWhenItIsOpened(t *testing.T) {
 	b.waitForClient()
 	waitForDepth(agendaDepth)
 	b.waitFor("the desk is cached", isDeskCached)
+	b.waitFor("the desk's service worker has replaced the first one", func() bool {
+		return eval[bool](b, `(w => !!w && w.scriptURL.endsWith("?desk") && w.state === "activated")(navigator.serviceWorker.controller)`)
+	})
 	b.saveScreenshot("desk-loaded")
 
 	srv.proxy.setDisconnected(true)
