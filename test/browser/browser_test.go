@@ -140,7 +140,8 @@ func launchWithProfile(t testing.TB, program, dir string, extraOptions ...chrome
 		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true), chromedp.Flag("disable-extensions", true),
 		chromedp.Flag("disable-features", "WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI,Translate,OptimizationHints,SpareRendererForSitePerProcess"),
 	}, graphicsFlags(), extraOptions)...)
-	ctx, cancel := chromedp.NewContext(allocator)
+	touches := new(touchCounter)
+	ctx, cancel := chromedp.NewContext(context.WithValue(allocator, touchCounterKey{}, touches), chromedp.WithDebugf(touches.observe))
 	end = sync.OnceFunc(func() {
 		if err := chromedp.Cancel(ctx); err != nil { // closes the browser and waits for its exit
 			t.Logf("close the browser: %v", err)

@@ -1,9 +1,12 @@
 package browser
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"slices"
+	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/chromedp/cdproto/input"
@@ -83,20 +86,35 @@ func (b *browserTab) touchPaths(interval time.Duration, paths ...[]point) {
 	})
 }
 
+// touchCounter counts the touch events that were written to a browser. It is the value of touchCounterKey in the browser's context.
+type (
+	touchCounter    struct{ atomic.Int64 }
+	touchCounterKey struct{}
+)
+
+// observe is a protocol logger for chromedp.WithDebugf.
+func (c *touchCounter) observe(format string, args ...any) {
+	if message, ok := args[0].([]byte); ok && strings.HasPrefix(format, "->") && bytes.Contains(message, []byte(input.DispatchTouchEvent.Method)) {
+		c.Add(1)
+	}
+}
+
 // dispatchTouches sends events to Chromium without waiting for the page in between. They carry timestamps, so a
 // gesture's speed does not depend on the machine's load.
 func dispatchTouches(ctx context.Context, interval time.Duration, events []input.DispatchTouchEventParams) (err error) {
 	results, began := make(chan error, len(events)), time.Now()
+	written, _ := ctx.Value(touchCounterKey{}).(*touchCounter)
 	for i, e := range events {
 		e.Timestamp = input.TimeSinceEpoch(began.Add(time.Duration(i)*interval).UnixMicro()) / 1e6
-		started := make(chan struct{})
+		before := written.Load()
 		go func() {
-			close(started)
 			_, err := chromedp.Call(ctx, input.DispatchTouchEvent, e)
 			results <- err
 		}()
-		<-started // on a busy machine, the next goroutine could otherwise run first
 		time.Sleep(interval)
+		for written.Load() == before && ctx.Err() == nil { // on a busy machine, the next event could otherwise be written first
+			time.Sleep(time.Millisecond)
+		}
 	}
 	for range events {
 		err = errors.Join(err, <-results)
