@@ -66,7 +66,8 @@ func newClientDialingIP(ip, url string, config *tls.Config) *apiClient {
 		_, port, _ := net.SplitHostPort(address)
 		return new(net.Dialer).DialContext(ctx, network, net.JoinHostPort(ip, port))
 	}
-	return &apiClient{url: url, http: &http.Client{Timeout: time.Minute, Transport: &http.Transport{DialContext: dial, TLSClientConfig: config, DisableKeepAlives: true}}}
+	const timeout = 3 * time.Minute // a server's first upload can take a minute under the race detector on a busy machine
+	return &apiClient{url: url, http: &http.Client{Timeout: timeout, Transport: &http.Transport{DialContext: dial, TLSClientConfig: config, DisableKeepAlives: true}}}
 }
 
 func nativeClientTLSConfig() *tls.Config {
