@@ -188,7 +188,7 @@ func TestShippedNginxConfig(t *testing.T) {
 	if ws, welcome := a.openSocket(t, http.Header{"Origin": {a.url}}); ws == nil || "https://"+welcome.Address != a.url {
 		t.Errorf("socket: %t; the QR code would show %q", ws != nil, welcome.Address)
 	}
-	const size = 3 << 20 // above nginx's default limit of 1 MiB for a request's body
+	const size = 30 << 20
 	if status, body := a.fetch(t, a.attachDocument(t, size)); status != http.StatusOK || len(body) < size {
 		t.Errorf("download: %d, %d bytes", status, len(body))
 	}
