@@ -19,6 +19,7 @@ import (
 	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/runtime"
+	"github.com/chromedp/cdproto/target"
 	"github.com/chromedp/chromedp"
 
 	"phonghop/test/prereq"
@@ -166,6 +167,9 @@ func newTab(t testing.TB, browser context.Context, d device) *browserTab {
 	if err := chromedp.Listen(ctx, b.onEvent); err != nil {
 		t.Fatal(err)
 	}
+	// chromedp attaches its debugger to every worker. Chromium then keeps an idle service worker running, which it does
+	// not do on a user's device, and page loads have hung.
+	callCDP(b, target.SetAutoAttach, target.SetAutoAttachParams{AutoAttach: false, Flatten: new(true)})
 	callCDP(b, network.Enable, network.EnableParams{})
 	callCDP(b, log.Enable, cdp.Empty{})
 	callCDP(b, runtime.Enable, cdp.Empty{})

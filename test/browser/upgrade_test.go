@@ -9,15 +9,12 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/andybalholm/brotli"
-	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/page"
-	"github.com/chromedp/cdproto/serviceworker"
 	"github.com/chromedp/chromedp"
 
 	"phonghop/test/fixtures"
@@ -200,16 +197,6 @@ func startWithPresenterTab(t *testing.T) (*testServer, *browserTab, referencePag
 func (srv *testServer) waitClientUpdated(b *browserTab, refPages referencePages, page int, before, old string) {
 	srv.t.Helper()
 	var now string
-	// Do not stop a service worker while it is activating. Wait until its state is "waiting" or "active".
-	b.waitFor("the new client files are cached", func() bool {
-		eval[int](b, `navigator.serviceWorker.getRegistration().then(r => { window.waiting = !!r.waiting }), 0`)
-		sets := b.clientCacheNames()
-		return len(sets) > 1 && eval[bool](b, `!!window.waiting`) || !slices.Contains(sets, before)
-	})
-	// With a debugger attached, the browser does not stop an idle service worker, and that worker prevents the new one
-	// from starting.
-	callCDP(b, serviceworker.Enable, cdp.Empty{})
-	callCDP(b, serviceworker.StopAllWorkers, cdp.Empty{})
 	b.waitFor("only the new client is cached", func() bool {
 		sets := b.clientCacheNames()
 		if len(sets) == 1 {
@@ -217,6 +204,7 @@ func (srv *testServer) waitClientUpdated(b *browserTab, refPages referencePages,
 		}
 		return now != "" && now != before
 	})
+	b.waitUntilReadyForOffline()
 	running := b.clientURL()
 	if running == old {
 		srv.t.Errorf("the old client %s is still running", old)
