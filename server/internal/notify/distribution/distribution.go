@@ -216,13 +216,25 @@ func (s Service) hasExpired(p roster.Person) bool {
 }
 
 // documentSubject returns the subject of a document for an e-mail. It is withheld, as "", if the file or the meeting's title
-// is, or if it may be the title of a confidential draft.
+// is, or if it may quote a confidential draft.
 func (s Service) documentSubject(state meeting.State, v meeting.OfficialVersion) string {
-	draft, adopted, _ := state.AdoptedText(v.Ref)
-	if !s.isAttached(v) || s.title(state) == "" || draft.Handling.IsConfidential() || s.Registry.IsConfidential(adopted.Hash) {
+	if !s.isAttached(v) || s.title(state) == "" || s.isOfConfidentialDraft(state, v.Ref) {
 		return ""
 	}
 	return state.OfficialSubject(v.Ref, v.Version)
+}
+
+// isOfConfidentialDraft reports whether ref is a resolution or a vote protocol of a matter with a confidential draft,
+// whether or not that draft was adopted.
+func (s Service) isOfConfidentialDraft(state meeting.State, ref meeting.OfficialRef) bool {
+	item, id, _ := ref.Vote()
+	content := state.Contents[item]
+	vote, exists := content.FindVote(id)
+	return exists && slices.ContainsFunc(content.MatterOf(vote).Votes, func(v meeting.Voting) bool {
+		draft, _ := content.Document(v.Plan.About.Document)
+		version, _ := draft.Version(v.TextVersion)
+		return draft.Handling.IsConfidential() || s.Registry.IsConfidential(version.Hash)
+	})
 }
 
 // announcementSubject names a document and its subject, or else its meeting.
