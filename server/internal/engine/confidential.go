@@ -59,13 +59,21 @@ func hasRules(c meeting.Content, hash string) bool {
 	})
 }
 
-// officialFilesOf lists the hashes of each official version that has several files.
+// officialFilesOf lists the hashes of each official version that has several files. They include the own text and the
+// adopted draft that the version was made from, which may get rules after the submission.
 func officialFilesOf(s meeting.State) (out [][]string) {
 	for _, ref := range s.RecordedOfficialRefs() {
+		_, adopted, wasAdopted := s.AdoptedText(ref)
 		for _, v := range s.OfficialDocument(ref).Versions {
 			hashes := slices.Clone(v.EarlierExtensions)
 			for _, f := range v.Files() {
 				hashes = append(hashes, f.Hash)
+			}
+			if v.Source.Hash != "" {
+				hashes = append(hashes, v.Source.Hash)
+				if wasAdopted && adopted.Hash != v.Source.Hash {
+					hashes = append(hashes, adopted.Hash)
+				}
 			}
 			if len(hashes) > 1 {
 				out = append(out, hashes)
@@ -106,8 +114,12 @@ func (x confidentialIndex) replace(old, current meetingSummaryBody) {
 	}
 }
 
+// removeFromIndex removes only the first match, because another meeting may have an equal entry.
 func removeFromIndex[T any](index map[string][]T, key string, matches func(T) bool) {
-	if index[key] = slices.DeleteFunc(slices.Clone(index[key]), matches); len(index[key]) == 0 {
+	if at := slices.IndexFunc(index[key], matches); at >= 0 {
+		index[key] = slices.Concat(index[key][:at], index[key][at+1:])
+	}
+	if len(index[key]) == 0 {
 		delete(index, key)
 	}
 }
