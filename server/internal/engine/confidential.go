@@ -124,11 +124,14 @@ func removeFromIndex[T any](index map[string][]T, key string, matches func(T) bo
 	}
 }
 
+// uses follows official versions transitively, because a correction may be made from the same draft.
 func (x confidentialIndex) uses(hash string) []ConfidentialFile {
-	uses := slices.Clip(x.usesByHash[hash])
-	for _, other := range slices.Concat(x.versionsByHash[hash]...) {
-		if other != hash {
-			uses = append(uses, x.usesByHash[other]...)
+	uses, sameText := slices.Clip(x.usesByHash[hash]), []string{hash}
+	for n := 0; n < len(sameText); n++ {
+		for _, other := range slices.Concat(x.versionsByHash[sameText[n]]...) {
+			if !slices.Contains(sameText, other) {
+				uses, sameText = append(uses, x.usesByHash[other]...), append(sameText, other)
+			}
 		}
 	}
 	return uses
@@ -147,7 +150,7 @@ func ConfidentialIn(list iter.Seq[StoredMeetingSummary]) (func(hash string) bool
 	return func(hash string) bool { return len(index.uses(hash)) > 0 }, nil
 }
 
-// ConfidentialUses lists the agenda items, in all meetings, in which a file, or another file of the same official version, is
+// ConfidentialUses lists the agenda items, in all meetings, in which a file, or a file that official versions link to it, is
 // confidential. The caller must not modify the result. See [A23].
 func (reg *Registry) ConfidentialUses(hash string) []ConfidentialFile {
 	reg.mu.Lock()

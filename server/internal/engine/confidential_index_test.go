@@ -15,3 +15,16 @@ func TestMeetingsWithTheSameOfficialFilesKeepTheirOwnEntries(t *testing.T) { // 
 		}
 	}
 }
+
+func TestVersionsMadeFromOneDraftShareTheirRules(t *testing.T) { // [A23]
+	index := newConfidentialIndex()
+	index.replace(meetingSummaryBody{}, meetingSummaryBody{
+		Confidential:  []ConfidentialFile{{Meeting: "m", Hash: "scan"}},
+		OfficialFiles: [][]string{{"first", "scan", "draft"}, {"correction", "draft"}, {"minutes", "signed minutes"}},
+	})
+	for hash, want := range map[string]int{"scan": 1, "first": 1, "draft": 1, "correction": 1, "minutes": 0} {
+		if got := len(index.uses(hash)); got != want {
+			t.Errorf("%s has %d uses, want %d", hash, got, want)
+		}
+	}
+}

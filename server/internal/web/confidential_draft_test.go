@@ -78,3 +78,12 @@ func TestAnnouncementOfAProtocolWithholdsTheQuestionOnAFileThatIsConfidentialEls
 	f.wantEmails("chair+")
 	f.wantLastEmail(": Kỳ họp", "thông qua dự thảo")
 }
+
+func TestOwnTextOfAConfidentialDraftHasNoPreview(t *testing.T) { // [A23]
+	f := newOfficialFixture(t, servertest.New(t))
+	f, draft := f.withSession(official.CommitteeBody, f.chair)
+	own := f.secretary.upload("own.pdf", append(draft, "\n%another file\n"...)).Hash
+	f.configure(adoptedDraftRef, official.Settings{Source: official.File{Hash: own}})
+	f.secretary.runCommand(f.meetingID, meeting.SetDocumentHandling{Item: "i2", Document: "d", Handling: meeting.Handling{Watermark: true}})
+	f.secretary.expectError("GET", f.path(adoptedDraftRef, "/draft")+"&page=1&width=200", nil, http.StatusForbidden, string(meeting.ConfidentialElsewhere))
+}

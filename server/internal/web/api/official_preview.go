@@ -44,7 +44,7 @@ func (h *ReportHandler) serveDraftPage(r httpx.Request) (out protocol.DraftPage,
 func (h *ReportHandler) draftPDF(r httpx.Request, t officialText) ([]byte, error) {
 	switch {
 	case t.source.Hash == "":
-	case h.Registry.IsConfidential(t.source.Hash):
+	case h.Registry.IsConfidential(t.source.Hash), h.Registry.IsConfidential(t.adopted.Hash):
 		return nil, &meeting.Refusal{Code: meeting.ConfidentialElsewhere, What: "document"}
 	case t.source.Bytes > protocol.MaxOwnText:
 		return nil, httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeTextUnusable, "")
