@@ -86,7 +86,7 @@ func officialFilesOf(s meeting.State) (out [][]string) {
 // confidentialIndex finds the rules of a file. Its slices are never modified. It is not safe for concurrent use.
 type confidentialIndex struct {
 	usesByHash map[string][]ConfidentialFile
-	// versionsByHash has the files of each official version that a file belongs to. They all have the same text.
+	// versionsByHash has the files of each official version that a file belongs to. They have the same text, apart from filled blanks.
 	versionsByHash map[string][][]string
 }
 
@@ -126,11 +126,12 @@ func removeFromIndex[T any](index map[string][]T, key string, matches func(T) bo
 
 // uses follows official versions transitively, because a correction may be made from the same draft.
 func (x confidentialIndex) uses(hash string) []ConfidentialFile {
-	uses, sameText := slices.Clip(x.usesByHash[hash]), []string{hash}
-	for n := 0; n < len(sameText); n++ {
-		for _, other := range slices.Concat(x.versionsByHash[sameText[n]]...) {
-			if !slices.Contains(sameText, other) {
-				uses, sameText = append(uses, x.usesByHash[other]...), append(sameText, other)
+	uses, linked, seen := slices.Clip(x.usesByHash[hash]), []string{hash}, map[string]bool{hash: true}
+	for n := 0; n < len(linked); n++ {
+		for _, other := range slices.Concat(x.versionsByHash[linked[n]]...) {
+			if !seen[other] {
+				seen[other] = true
+				uses, linked = append(uses, x.usesByHash[other]...), append(linked, other)
 			}
 		}
 	}
