@@ -88,6 +88,17 @@ func (h *Env) startInputMethod(ctx context.Context, sc *Screen, k InputMethod) (
 	})
 }
 
+// wakeFcitx sends Fcitx an X event by setting a property of the root window. fcitx5 5.0.21 sometimes answers a program's
+// XOpenIM only when its next X event arrives, and a virtual screen without windows produces none.
+func wakeFcitx(ctx context.Context, sc *Screen) error {
+	cmd := command(ctx, "xprop", "-root", "-format", "PHONGHOP_WAKE", "8s", "-set", "PHONGHOP_WAKE", "1")
+	cmd.Env = sc.Env()
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("wake Fcitx: %w %s", err, out)
+	}
+	return nil
+}
+
 // startSessionBus creates a private home directory and starts a D-Bus session for the input method. It returns env
 // extended with the variables for that directory and that session.
 func (h *Env) startSessionBus(ctx context.Context, name string, env []string) ([]string, error) {

@@ -67,6 +67,11 @@ func (h *Env) OpenWindow(ctx context.Context, spec WindowSpec, args ...string) (
 		return nil, err
 	}
 	return w, h.WaitFor(ctx, spec.Name+" shows something", func(ctx context.Context) (bool, error) {
+		if spec.InputMethod == Fcitx {
+			if err := wakeFcitx(ctx, sc); err != nil {
+				return false, err
+			}
+		}
 		elements, err := w.Elements(ctx)
 		return err == nil && len(elements) > 0, nil
 	})
