@@ -50,6 +50,26 @@ func TestFormIsFoundAcrossBreaks(t *testing.T) { // [O16]
 	}
 }
 
+// A wide blank splits a line in two, and accents move the middle of each part. The other column may be at any height.
+func TestLineStaysInOneRowBesideAnOffsetColumn(t *testing.T) { // [O16]
+	line := func(text string, x, y float32) (l document.Line) {
+		for i, w := range strings.Fields(text) {
+			l.Words = append(l.Words, document.Word{Text: w, Box: document.Box{X: x + 30*float32(i), Y: y, W: 27, H: 14}})
+		}
+		return l
+	}
+	for _, step := range []float32{-1.2, 1.2} {
+		for offset := float32(-12); offset <= 12; offset += 0.25 {
+			text := Read([]Page{{Size: document.Size{W: 595, H: 842}, Text: document.Text{Lines: []document.Line{
+				line("Số:", 100, 100), line("/NQ-UBND", 160, 100+step), line("Hải Lam, ngày tháng năm", 340, 100+offset), line("Đồng ý./.", 100, 200),
+			}}}}, Form{})
+			if text.number.String() != "Số: … /NQ-UBND" || text.date == nil || text.body.String() != "Đồng ý./." {
+				t.Errorf("step %v, offset %v: number %q, date %q, body %q", step, offset, text.number, text.date, text.body)
+			}
+		}
+	}
+}
+
 func TestFillsFinishAnAdoptedTextWithoutChangingIt(t *testing.T) { // [O15] [O16]
 	read := func(line string) *Text { return Read([]Page{twoColumnPage(line)}, Form{IsAdopted: true}) }
 	for _, c := range []struct{ line, fill, want string }{

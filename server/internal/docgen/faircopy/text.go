@@ -89,11 +89,9 @@ func rowsOf(p Page, number int) (rows []span) {
 		}
 	}
 	slices.SortStableFunc(lines, func(a, b span) int { return cmp.Compare(a.middle(), b.middle()) })
-	for _, line := range lines {
-		if len(rows) == 0 || line.middle()-rows[len(rows)-1].middle() > rowTolerance {
-			rows = append(rows, nil)
-		}
-		rows[len(rows)-1] = append(rows[len(rows)-1], line...)
+	for len(lines) > 0 {
+		n := linesInFirstRow(lines)
+		rows, lines = append(rows, slices.Concat(lines[:n]...)), lines[n:]
 	}
 	for i, row := range rows {
 		slices.SortStableFunc(row, func(a, b *word) int { return cmp.Compare(a.left, b.left) })
@@ -103,6 +101,21 @@ func rowsOf(p Page, number int) (rows []span) {
 		}
 	}
 	return rows
+}
+
+// linesInFirstRow counts the lines, sorted from top to bottom, that form the first row. The row ends at the widest gap
+// within rowTolerance, so that a column at another height cannot separate the two parts of a line with a blank.
+func linesInFirstRow(lines []span) int {
+	count, widest := 0, 0.0
+	for i := 1; i < len(lines); i++ {
+		if gap := lines[i].middle() - lines[i-1].middle(); gap >= widest {
+			count, widest = i, gap
+		}
+		if lines[i].middle()-lines[0].middle() > rowTolerance {
+			return count
+		}
+	}
+	return len(lines)
 }
 
 var aroundEmptyBlank = regexp.MustCompile(`(?i)^(ngày tháng|tháng năm|(số:?|ngày|/) /)`)
