@@ -7,11 +7,10 @@ import (
 )
 
 const (
-	maxRunsSearchedForJoin         = 32    // how many earlier runs are candidates
-	maxJoinPasses                  = 3     // a joined run can touch further runs
-	maxOverhangOfInterleavedGlyphs = 1.0   // line heights that interleaved glyphs may extend beyond a run
-	minGapAfterMerge               = 0.13  // line heights; narrower than a space, because an accent may reach into it
-	maxInterleavedGlyphs           = 2_000 // longest run that others are interleaved with
+	maxRunsSearchedForJoin = 32    // how many earlier runs are candidates
+	maxJoinPasses          = 3     // a joined run can touch further runs
+	minGapAfterMerge       = 0.13  // line heights; narrower than a space, because an accent may reach into it
+	maxInterleavedGlyphs   = 2_000 // longest run that others are interleaved with
 )
 
 // joinRuns merges text runs that appear on one line. Some programs write the characters of a table cell out of order.
@@ -66,17 +65,14 @@ func (p *textRun) fitsInGaps(other *textRun) bool {
 	if other.u0 > p.u1 || other.u1 < p.u0 || len(p.glyphs) > maxInterleavedGlyphs || !p.isSorted() || !other.isSorted() {
 		return false
 	}
-	height := min(p.v1-p.v0, other.v1-other.v0)
-	reach, slack := maxOverhangOfInterleavedGlyphs*height, minWordGap*height
+	slack := minWordGap * min(p.v1-p.v0, other.v1-other.v0)
 	for _, g := range other.glyphs {
 		next, _ := slices.BinarySearchFunc(p.glyphs, g.centerAlongLine(), func(e lineGlyph, at float64) int { return cmp.Compare(e.centerAlongLine(), at) })
 		if next > 0 && p.glyphs[next-1].u1 > g.u0+slack || next < len(p.glyphs) && p.glyphs[next].u0 < g.u1-slack {
 			return false
 		}
 	}
-	first, _ := slices.BinarySearchFunc(other.glyphs, p.u1, func(g lineGlyph, end float64) int { return cmp.Compare(g.centerAlongLine(), end) })
-	last, _ := slices.BinarySearchFunc(other.glyphs, p.u0, func(g lineGlyph, start float64) int { return cmp.Compare(g.centerAlongLine(), start) })
-	return (first == len(other.glyphs) || other.glyphs[first].u0 <= p.u1+reach) && (last == 0 || other.glyphs[last-1].u1 >= p.u0-reach)
+	return true
 }
 
 func (g lineGlyph) centerAlongLine() float64 { return (g.u0 + g.u1) / 2 }

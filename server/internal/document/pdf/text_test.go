@@ -64,6 +64,7 @@ func TestTextContent(t *testing.T) {
 		{"fallback font letter after a space", lineWithFallbackFontGlyphs("[(la ) -556 (y ban)] TJ", "1 0 0 1 62.67 700 Tm (u) Tj"), nil, "la uy ban"},
 		{"fallback font letter at the start", lineWithFallbackFontGlyphs("6.672 0 Td (n dinh) Tj", "1 0 0 1 50 700 Tm (o) Tj"), nil, "on dinh"},
 		{"consecutive fallback font letters", lineWithFallbackFontGlyphs("[(v) -556 (n d) -556 (u t)] TJ", "1 0 0 1 56 700 Tm (o) Tj 1 0 0 1 79.35 700 Tm (a) Tj 1 0 0 1 99.36 700 Tm (u) Tj"), nil, "von dau tu"},
+		{"a wide blank after a fallback font letter", lineWithFallbackFontGlyphs("[(S) -556 (:)] TJ", "1 0 0 1 58.01 700 Tm (o) Tj 1 0 0 1 86 700 Tm (/NQ) Tj"), nil, "So: /NQ"},
 		{"a narrow gap after a fallback font letter", lineWithFallbackFontGlyphs("[(t) -714 (ngu)] TJ", "1 0 0 1 53.336 700 Tm (u) Tj"), nil, "tu ngu"},
 		{"a horn that covers most of a space", lineWithFallbackFontGlyphs("[(t) -720 (do)] TJ", "1 0 0 1 53.336 700 Tm (A) Tj"), []rune("ự"), "tự do"},
 		{"a field between two words", "BT /F 12 Tf 50 700 Td (No.) Tj 60 0 Td (/TB) Tj -39 0 Td (48211) Tj ET", nil, "No. 48211 /TB"},
