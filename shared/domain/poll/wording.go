@@ -234,10 +234,13 @@ func (r Rule) SourceWithStatus() Phrase {
 }
 
 func (r Rule) source() Phrase {
-	if r.Source == "" {
+	if r.Source != "" {
+		return LiteralPhrase(r.Source)
+	}
+	if _, ok := BuiltinRule(r.Set); ok {
 		return phrase("vote.set." + r.Set)
 	}
-	return LiteralPhrase(r.Source)
+	return phrase("vote.set." + RuleSetCustom)
 }
 
 // SourcePhrase describes the rule's source for projectors and reports: a law, the committee's own document, or the

@@ -129,6 +129,7 @@ func TestRuleSourceWording(t *testing.T) {
 		{poll.Rule{Source: "12/QĐ", Confirmed: true, Version: 1}, "named[12/QĐ]", "named[12/QĐ]"},
 		{poll.Rule{Source: "12/QĐ", Version: 1, Date: date}, "named[12/QĐ]", "unconfirmed[12/QĐ]"},
 		{poll.Rule{Set: poll.RuleSetStrawPoll}, "named[set.straw]", "named[set.straw]"},
+		{poll.Rule{Set: "r-1"}, "named[set.custom]", "unconfirmed[set.custom]"},
 	} {
 		wantPhrase(t, c.rule.SourcePhrase(), "source."+c.plain)
 		wantPhrase(t, c.rule.SourceWithStatus(), "source."+c.withStatus)
