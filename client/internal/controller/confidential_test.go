@@ -10,6 +10,8 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/library"
+	"phonghop/client/internal/feature/reader"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -78,6 +80,55 @@ func TestDeviceReplacesCleanPagesAndObeysRecall(t *testing.T) {
 	secretary.waitForConfirmation(m, servertest.Delegate)
 	if n := cachedParts(t, dir); n != 0 {
 		t.Errorf("%d parts remain after the confirmation", n)
+	}
+}
+
+// The reader cannot see the item that has the rules, or can and so keeps a watermarked copy of the same file.
+func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
+	for name, seesRules := range map[string]bool{"unknown rules": false, "known rules": true} {
+		t.Run(name, func(t *testing.T) {
+			r, secretary, d := servertest.New(t), startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+			secretary.signIn(r, servertest.Secretary, false)
+			shelf, m := secretary.addFolderWithDocument(meeting.SharedShelfID, "Báo cáo", library.Audience{}), openTestMeeting(secretary, 1)
+			hash := secretary.waitForOnlyDocument(shelf.Place).Hash
+			_, err := secretary.Library.Copy(shelf, library.Place{MeetingID: m.id, Item: m.item})
+			secretary.mustSucceed(err)
+			copied := secretary.Agenda.Meeting(m.id).Items[0].Documents[1].ID
+			if !seesRules {
+				secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{ID: m.item, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}))
+			}
+			d.signIn(r, servertest.Delegate, false)
+			d.Device.OpenMeeting(m.id)
+			d.Library.Open()
+			d.waitForOnlyDocument(shelf.Place)
+			var doc *reader.Document
+			load := func() bool { doc, err = d.Reader.Document(shelf.MeetingID, shelf.Item, hash); return doc != nil }
+			isRefused := func() bool { return !load() && device.ErrorCode(err) == string(meeting.ConfidentialElsewhere) }
+			d.waitFor("the document", load)
+			open := doc
+			_, err = open.PageImage(t.Context(), 1, protocol.WidthLarge)
+			d.mustSucceed(err)
+
+			secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetDocumentHandling{Item: m.item, Document: copied, Handling: meeting.Handling{Watermark: true}}))
+			d.waitFor("the open document to close", open.IsBlocked)
+			if seesRules {
+				d.waitFor("the watermarked copy", func() bool {
+					_, err := d.Device.CurrentLogin().Session.DocumentInfo(t.Context(), session.DocumentRef{Meeting: m.id, Item: m.item, Hash: hash})
+					return err == nil
+				})
+			} else if open.CachedImageWidth(1) > 0 {
+				t.Error("the device still has the page")
+			}
+			for range 2 {
+				d.waitFor("the refusal", func() bool { return isRefused() || doc != nil })
+				if doc != nil {
+					t.Fatal("the document opens again")
+				}
+			}
+
+			secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetDocumentHandling{Item: m.item, Document: copied}))
+			d.waitFor("the document to return", load)
+		})
 	}
 }
 

@@ -97,15 +97,37 @@ func (s *Session) deleteRecalledFiles(ctx context.Context, hashes []string) erro
 		return nil
 	}
 	for _, hash := range hashes {
-		if err := s.opt.UserCache.DeleteDocuments(hash, fileRules{isConfidential: true}.cacheKey(hash)); err != nil {
+		if err := s.DeleteCachedFile(hash, true); err != nil {
 			return err
 		}
-		s.mu.Lock()
-		s.documentDownloads.removeDocument(hash)
-		s.mu.Unlock()
 	}
-	trySignal(s.wakePrefetchLoop)
 	return s.opt.Server.Send(ctx, protocol.ConfirmRecall.With(protocol.RecallConfirmation{Hashes: hashes}).Call, nil)
+}
+
+// DeleteCachedFile deletes the clean parts of a file from the cache, and optionally the watermarked ones.
+func (s *Session) DeleteCachedFile(hash string, withWatermarked bool) error {
+	if err := s.opt.UserCache.DeleteDocuments(hash, fileRules{isConfidential: withWatermarked}.cacheKey(hash)); err != nil {
+		return err
+	}
+	s.closePDFs()
+	s.mu.Lock()
+	s.documentDownloads.removeDocument(hash)
+	s.mu.Unlock()
+	trySignal(s.wakePrefetchLoop)
+	return nil
+}
+
+// MeetingListFetchCount returns how often the server has sent the meeting list. It does so after each connection, and
+// after each change of handling rules anywhere in the room. It does not block.
+func (s *Session) MeetingListFetchCount() int64 { return s.meetingListFetchCount.Load() }
+
+// CheckAccess asks the server whether a document may be read in its place, and returns the refusal or the network error.
+// Unlike a download, it uses neither the cache nor a running request for the same file in another place.
+func (s *Session) CheckAccess(ctx context.Context, r DocumentRef) error {
+	part := documentInfoPart(r)
+	part.rules = s.rulesOf(r.Hash)
+	_, err := s.opt.Server.fetchRange(ctx, part.callFor(s.rendererVersions.current.Load()), "")
+	return err
 }
 
 // BlockedCode returns why a document with these rules cannot be shown now: protocol.CodeRecalled or CodeOnlineOnly. It

@@ -49,6 +49,7 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 	for _, m := range slices.Concat(list.Meetings, list.NonMeetings) {
 		exists[m.ID] = true
 	}
+	s.meetingListFetchCount.Add(1)
 	s.update(func(e *followUpActions) {
 		s.recordLostMeetings(list)
 		s.meetingList, s.meetingListLoaded, s.cacheSaveState.meetingListDirty, s.maintenanceAlerts = list.Meetings, true, true, list.Maintenance

@@ -23,6 +23,7 @@ import (
 type Document struct {
 	session *session.Session
 	ref     session.DocumentRef
+	rules   meeting.Handling
 	info    protocol.DocumentInfo // Signatures, Outline and Provisional are guarded by mu
 	device  device.Host
 	login   *device.Login
@@ -31,13 +32,18 @@ type Document struct {
 	maxTileWidthByPage map[int]int // by page; set after the server rejected finer tiles
 	lastShownAt        time.Time   // when a screen last asked for a page
 	signaturesAskedAt  time.Time   // when the server was last asked for the signatures
+	rulesAskedAt       int64       // the session's MeetingListFetchCount when the server was last asked about the rules
+	isBlocked          bool
 }
 
 // documentLoadResult is the state of loading a document's info. doc and err are nil while it is in progress.
 type documentLoadResult struct {
-	doc   *Document
-	err   error
-	rules meeting.Handling
+	doc           *Document
+	err           error
+	isErrReported bool
+	rules         meeting.Handling
+	// wasBlocked makes the load ask the server. The cache may have the same file from a place where it is allowed.
+	wasBlocked bool
 }
 
 // Document returns the source of a document's pages. If the document's info is not cached, it starts a download and
@@ -85,18 +91,21 @@ func (svc *Service) getOrLoadDocument(ref session.DocumentRef, rules meeting.Han
 	}
 	o, ok := svc.documentLoads[key]
 	switch ok = ok && o.rules == rules; {
-	case ok && o.doc != nil:
+	case !ok:
+		o = &documentLoadResult{rules: rules}
+	case o.doc != nil && !o.doc.IsBlocked():
 		return o.doc, nil
-	case ok && o.err != nil:
-		delete(svc.documentLoads, key)
+	case o.err != nil && !o.isErrReported:
+		o.isErrReported = true
 		return nil, o.err
-	case ok:
+	case o.doc == nil && o.err == nil:
 		return nil, nil
+	default:
+		o = &documentLoadResult{rules: rules, wasBlocked: o.wasBlocked || o.doc != nil}
 	}
-	o = &documentLoadResult{rules: rules}
 	svc.documentLoads[key] = o
-	if info, cached := login.Session.CachedDocumentInfo(ref); cached {
-		o.doc = svc.newDocument(login, ref, info)
+	if info, cached := login.Session.CachedDocumentInfo(ref); cached && !o.wasBlocked {
+		o.doc = svc.newDocument(login, ref, rules, info)
 		return o.doc, nil
 	}
 	svc.device.Go(func() { svc.loadDocumentInfo(login, ref, o) })
@@ -113,17 +122,22 @@ func (svc *Service) Signatures(meetingID string, item meeting.ItemID, hash strin
 	return d.Signatures(), nil
 }
 
-func (svc *Service) newDocument(login *device.Login, ref session.DocumentRef, info protocol.DocumentInfo) *Document {
-	return &Document{session: login.Session, ref: ref, info: info, device: svc.device, login: login}
+func (svc *Service) newDocument(login *device.Login, ref session.DocumentRef, rules meeting.Handling, info protocol.DocumentInfo) *Document {
+	return &Document{session: login.Session, ref: ref, rules: rules, info: info, device: svc.device, login: login}
 }
 
 func (svc *Service) loadDocumentInfo(login *device.Login, ref session.DocumentRef, load *documentLoadResult) {
-	info, err := login.Session.DocumentInfo(login.Context, ref)
+	var info protocol.DocumentInfo
+	var err error
+	if load.wasBlocked {
+		err = login.Session.CheckAccess(login.Context, ref)
+	}
+	if err == nil {
+		info, err = login.Session.DocumentInfo(login.Context, ref)
+	}
 	svc.mu.Lock()
-	if err != nil {
-		load.err = err
-	} else {
-		load.doc = svc.newDocument(login, ref, info)
+	if load.err = err; err == nil {
+		load.doc = svc.newDocument(login, ref, load.rules, info)
 	}
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
@@ -220,6 +234,34 @@ func (d *Document) refreshSignatures() {
 	}
 	d.mu.Lock()
 	d.info.Signatures = info.Signatures
+	d.mu.Unlock()
+	d.device.MarkChanged()
+}
+
+// IsBlocked reports whether the file has become confidential in another place, and was deleted from the cache. A screen
+// must then load the document again, which gives the server's refusal. IsBlocked may ask the server in the background;
+// the device notifies its subscribers if the result changes.
+func (d *Document) IsBlocked() bool {
+	d.mu.Lock()
+	count := d.session.MeetingListFetchCount()
+	isBlocked, isDue := d.isBlocked, d.rulesAskedAt != count
+	d.rulesAskedAt = count
+	d.mu.Unlock()
+	if isDue && !isBlocked {
+		d.device.Go(d.checkRules)
+	}
+	return isBlocked
+}
+
+// checkRules keeps a watermarked copy that belongs to another place. After any error, the next meeting list causes
+// another check ([A23]).
+func (d *Document) checkRules() {
+	err := d.session.CheckAccess(d.login.Context, d.ref)
+	if session.CodeOf(err) != string(meeting.ConfidentialElsewhere) || d.session.DeleteCachedFile(d.ref.Hash, d.rules.IsConfidential()) != nil {
+		return
+	}
+	d.mu.Lock()
+	d.isBlocked = true
 	d.mu.Unlock()
 	d.device.MarkChanged()
 }

@@ -140,7 +140,7 @@ func (p *Page) followClocks() {
 // new one is ready or has failed.
 func (p *Page) loadDocument() {
 	want := p.projectorView.DocumentHash
-	if rules := p.projectorView.Document.Handling; rules != p.documentRules {
+	if rules := p.projectorView.Document.Handling; rules != p.documentRules || p.doc != nil && p.doc.IsBlocked() {
 		p.documentRules, p.doc, p.documentHash = rules, nil, ""
 	}
 	if want == "" {

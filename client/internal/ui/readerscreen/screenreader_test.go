@@ -5,9 +5,11 @@ import (
 	"strings"
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
 )
 
 // sampleSentence is a part of the text of sampleTextDocument.
@@ -34,6 +36,18 @@ func TestTextIsDroppedWhenDocumentBecomesConfidential(t *testing.T) {
 		t.Fatalf("the text can still be read or selected: %q", r.Lines())
 	}
 	r.WaitFor(i18n.T("a11y.text_confidential"), s.RunOneQueuedFunc)
+}
+
+func TestBlockedDocumentGivesWayToTheReason(t *testing.T) { // [A23]
+	s, r := openWithScreenReader(t)
+	s.Fake.Doc.Blocked = true
+	s.Fake.Doc, s.Fake.DocumentLoadErr = nil, device.NewError(string(meeting.ConfidentialElsewhere))
+	s.Update()
+	r.Update()
+	lines := strings.Join(r.Lines(), "\n")
+	if strings.Contains(lines, sampleSentence) || !strings.Contains(lines, i18n.T("reader.blocked")) || strings.Contains(lines, i18n.T("common.retry")) {
+		t.Errorf("the screen has %q", r.Lines())
+	}
 }
 
 func TestAnotherDocumentIsAnnounced(t *testing.T) {

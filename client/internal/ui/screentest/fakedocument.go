@@ -20,6 +20,7 @@ type FakeDocument struct {
 	FailRendering  bool
 	CopyForbidden  bool // copying is forbidden
 	PageText       protocol.PageText
+	Blocked        bool
 	TextReplaced   bool
 	CommentList    []protocol.Comment
 	SignatureList  []protocol.Signature
@@ -31,6 +32,8 @@ func (p *FakeDocument) Text(context.Context, int) (protocol.PageText, error) { r
 func (p *FakeDocument) WasTextReplaced(int) bool { return p.TextReplaced }
 
 func (p *FakeDocument) Hash() string { return p.ContentHash }
+
+func (p *FakeDocument) IsBlocked() bool { return p.Blocked }
 
 func (p *FakeDocument) Pages() int { return p.PageCount }
 
