@@ -41,6 +41,7 @@ func (d *testDevice) waitForConfirmation(m testMeeting, person string) {
 }
 
 func TestDeviceReplacesCleanPagesAndObeysRecall(t *testing.T) {
+	var wholeMeeting reader.SearchScope
 	r, dir := servertest.New(t), t.TempDir()
 	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, dir)
 	secretary.signIn(r, servertest.Secretary, false)
@@ -54,6 +55,7 @@ func TestDeviceReplacesCleanPagesAndObeysRecall(t *testing.T) {
 		return clean != nil && cachedParts(t, dir) >= 5
 	})
 
+	reader.waitFor("the text", func() bool { return reader.searchAndWait(m.id, wholeMeeting, "bao cao").HitCount > 0 })
 	if _, ok := reader.Device.MayStorePicture(m.documentHash); !ok {
 		t.Error("no picture of an ordinary file may be stored")
 	}
@@ -63,7 +65,7 @@ func TestDeviceReplacesCleanPagesAndObeysRecall(t *testing.T) {
 		marked, ok := s.CachedPageImage(ref, 1, protocol.WidthLarge)
 		return ok && !bytes.Equal(marked, clean) && s.CachedImageWidth(ref, 2) > 0 && cachedParts(t, dir) <= 4 // with the small image of the presented page
 	})
-	if _, ok := s.CachedPageText(ref, 1); ok {
+	if _, ok := s.CachedPageText(ref, 1); ok || reader.Reader.SearchResults(m.id).HitCount > 0 {
 		t.Error("the device still has the text")
 	}
 	if _, ok := reader.Device.MayStorePicture(m.documentHash); ok {
@@ -103,11 +105,11 @@ func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 			d.waitForOnlyDocument(shelf.Place)
 			var doc *reader.Document
 			load := func() bool { doc, err = d.Reader.Document(shelf.MeetingID, shelf.Item, hash); return doc != nil }
-			isRefused := func() bool { return !load() && device.ErrorCode(err) == string(meeting.ConfidentialElsewhere) }
 			d.waitFor("the document", load)
 			open := doc
 			_, err = open.PageImage(t.Context(), 1, protocol.WidthLarge)
 			d.mustSucceed(err)
+			d.waitFor("the text", func() bool { return d.searchAndWait(shelf.MeetingID, reader.SearchScope{}, "bao cao").HitCount > 0 })
 
 			secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetDocumentHandling{Item: m.item, Document: copied, Handling: meeting.Handling{Watermark: true}}))
 			d.waitFor("the open document to close", open.IsBlocked)
@@ -119,14 +121,15 @@ func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 			} else if open.CachedImageWidth(1) > 0 {
 				t.Error("the device still has the page")
 			}
-			for range 2 {
-				d.waitFor("the refusal", func() bool { return isRefused() || doc != nil })
-				if doc != nil {
-					t.Fatal("the document opens again")
-				}
+			if load() || device.ErrorCode(err) != string(meeting.ConfidentialElsewhere) {
+				t.Errorf("the document opens again: %v", err)
+			}
+			if d.Reader.SearchResults(shelf.MeetingID).HitCount > 0 || d.Reader.HasCover(shelf.MeetingID, shelf.Item, hash) {
+				t.Error("its excerpts or its cover are still shown")
 			}
 
 			secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetDocumentHandling{Item: m.item, Document: copied}))
+			d.waitFor("the end of the block, without opening the document", func() bool { return d.Reader.HasCover(shelf.MeetingID, shelf.Item, hash) })
 			d.waitFor("the document to return", load)
 		})
 	}

@@ -97,15 +97,15 @@ func (s *Session) deleteRecalledFiles(ctx context.Context, hashes []string) erro
 		return nil
 	}
 	for _, hash := range hashes {
-		if err := s.DeleteCachedFile(hash, true); err != nil {
+		if err := s.deleteCachedFile(hash, true); err != nil {
 			return err
 		}
 	}
 	return s.opt.Server.Send(ctx, protocol.ConfirmRecall.With(protocol.RecallConfirmation{Hashes: hashes}).Call, nil)
 }
 
-// DeleteCachedFile deletes the clean parts of a file from the cache, and optionally the watermarked ones.
-func (s *Session) DeleteCachedFile(hash string, withWatermarked bool) error {
+// deleteCachedFile deletes the clean parts of a file from the cache, and optionally the watermarked ones.
+func (s *Session) deleteCachedFile(hash string, withWatermarked bool) error {
 	if err := s.opt.UserCache.DeleteDocuments(hash, fileRules{isConfidential: withWatermarked}.cacheKey(hash)); err != nil {
 		return err
 	}
@@ -121,13 +121,51 @@ func (s *Session) DeleteCachedFile(hash string, withWatermarked bool) error {
 // after each change of handling rules anywhere in the room. It does not block.
 func (s *Session) MeetingListFetchCount() int64 { return s.meetingListFetchCount.Load() }
 
-// CheckAccess asks the server whether a document may be read in its place, and returns the refusal or the network error.
-// Unlike a download, it uses neither the cache nor a running request for the same file in another place.
-func (s *Session) CheckAccess(ctx context.Context, r DocumentRef) error {
-	part := documentInfoPart(r)
+// CheckRules asks the server whether a file is confidential in another place, which the device may not see, and updates
+// View.BlockedDocuments ([A23]). Without an answer nothing changes.
+func (s *Session) CheckRules(ctx context.Context, r DocumentRef) {
+	part := documentInfoPart(r) // not downloaded as a part, which may share the request of another place
 	part.rules = s.rulesOf(r.Hash)
 	_, err := s.opt.Server.fetchRange(ctx, part.callFor(s.rendererVersions.current.Load()), "")
-	return err
+	if CodeOf(err) == string(meeting.ConfidentialElsewhere) {
+		s.blockDocument(r)
+	} else if !isTemporary(err) && s.View().BlockedDocuments[r] {
+		s.setBlocked(r, false)
+	}
+}
+
+// blockDocument deletes a file that the server refuses. It keeps a watermarked copy that belongs to another place.
+func (s *Session) blockDocument(r DocumentRef) {
+	v := s.View()
+	if v.BlockedDocuments[r] {
+		return
+	}
+	hasOwnRules := slices.ContainsFunc(v.Meetings[r.Meeting].Contents[r.Item].Documents, func(d meeting.Document) bool {
+		return d.Handling.IsConfidential() && slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == r.Hash })
+	})
+	_ = s.deleteCachedFile(r.Hash, hasOwnRules) // it must close even if the disk fails
+	s.setBlocked(r, true)
+	s.RefreshMeetingList() // the rules may have been lifted since the refusal
+}
+
+func (s *Session) setBlocked(r DocumentRef, isBlocked bool) {
+	s.update(func(*followUpActions) {
+		if s.blockedDocuments = copyMapWithEntry(s.blockedDocuments, r, true); !isBlocked {
+			delete(s.blockedDocuments, r)
+			s.documentDownloads.removeDocument(r.Hash)
+		}
+	})
+	trySignal(s.wakePrefetchLoop)
+}
+
+// IsFileBlocked reports whether a file is in BlockedDocuments, in any place. Its text and cover must not be shown.
+func (v View) IsFileBlocked(hash string) bool {
+	for r := range v.BlockedDocuments {
+		if r.Hash == hash {
+			return true
+		}
+	}
+	return false
 }
 
 // BlockedCode returns why a document with these rules cannot be shown now: protocol.CodeRecalled or CodeOnlineOnly. It

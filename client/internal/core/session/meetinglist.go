@@ -67,5 +67,8 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 			}
 		}
 	})
+	for r := range s.View().BlockedDocuments {
+		s.CheckRules(ctx, r)
+	}
 	return s.deleteRecalledFiles(ctx, list.Recalled)
 }

@@ -15,7 +15,7 @@ import (
 func (svc *Service) HasCover(meetingID string, item meeting.ItemID, hash string) bool {
 	view := svc.device.SessionView()
 	state := view.Meetings[meetingID]
-	return hasVersion(state, item, hash) && !handlingOf(state, item, hash).IsConfidential() && !view.Roster.ErasedFiles[hash]
+	return hasVersion(state, item, hash) && !handlingOf(state, item, hash).IsConfidential() && !view.Roster.ErasedFiles[hash] && !view.IsFileBlocked(hash)
 }
 
 // Cover returns a file's first page, at most 800 pixels wide. This does not count as opening the document. A large
@@ -27,7 +27,7 @@ func (svc *Service) Cover(ctx context.Context, meetingID string, item meeting.It
 	}
 	if login.Session.ShouldRenderCover(ctx, ref) {
 		if info, err := login.Session.DocumentInfo(ctx, ref); err == nil {
-			if img, err := svc.newDocument(login, ref, meeting.Handling{}, info).renderImage(ctx, 1, protocol.WidthSmall); err == nil {
+			if img, err := svc.newDocument(login, ref, info).renderImage(ctx, 1, protocol.WidthSmall); err == nil {
 				return img, nil
 			}
 		}
@@ -35,7 +35,7 @@ func (svc *Service) Cover(ctx context.Context, meetingID string, item meeting.It
 	data, err := login.Session.CoverImage(ctx, ref)
 	if err != nil {
 		if info, ok := login.Session.CachedDocumentInfo(ref); ok && ctx.Err() == nil {
-			return svc.newDocument(login, ref, meeting.Handling{}, info).renderImage(ctx, 1, protocol.WidthSmall)
+			return svc.newDocument(login, ref, info).renderImage(ctx, 1, protocol.WidthSmall)
 		}
 		return nil, err
 	}

@@ -23,7 +23,6 @@ import (
 type Document struct {
 	session *session.Session
 	ref     session.DocumentRef
-	rules   meeting.Handling
 	info    protocol.DocumentInfo // Signatures, Outline and Provisional are guarded by mu
 	device  device.Host
 	login   *device.Login
@@ -33,17 +32,13 @@ type Document struct {
 	lastShownAt        time.Time   // when a screen last asked for a page
 	signaturesAskedAt  time.Time   // when the server was last asked for the signatures
 	rulesAskedAt       int64       // the session's MeetingListFetchCount when the server was last asked about the rules
-	isBlocked          bool
 }
 
 // documentLoadResult is the state of loading a document's info. doc and err are nil while it is in progress.
 type documentLoadResult struct {
-	doc           *Document
-	err           error
-	isErrReported bool
-	rules         meeting.Handling
-	// wasBlocked makes the load ask the server. The cache may have the same file from a place where it is allowed.
-	wasBlocked bool
+	doc   *Document
+	err   error
+	rules meeting.Handling
 }
 
 // Document returns the source of a document's pages. If the document's info is not cached, it starts a download and
@@ -77,35 +72,36 @@ func (svc *Service) TaskDocument(id task.ID, hash string) (d *Document, err erro
 
 // getOrLoadDocument returns a new Document when the rules change, so that screens drop the pages that they hold.
 func (svc *Service) getOrLoadDocument(ref session.DocumentRef, rules meeting.Handling, allowed bool) (d *Document, err error) {
-	isErased := svc.device.SessionView().Roster.ErasedFiles[ref.Hash]
+	view := svc.device.SessionView()
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	login, key := svc.device.CurrentLogin(), string(ref.Item)+"/"+string(ref.Task)+"/"+ref.Hash
 	switch {
-	case isErased:
+	case view.Roster.ErasedFiles[ref.Hash]:
 		delete(svc.documentLoads, key)
 		return nil, device.NewError(session.CodeErased)
 	case login == nil || !allowed:
 		delete(svc.documentLoads, key)
 		return nil, device.NewError(protocol.CodeNotFound)
+	case view.BlockedDocuments[ref]:
+		delete(svc.documentLoads, key)
+		return nil, device.NewError(string(meeting.ConfidentialElsewhere))
 	}
 	o, ok := svc.documentLoads[key]
 	switch ok = ok && o.rules == rules; {
-	case !ok:
-		o = &documentLoadResult{rules: rules}
-	case o.doc != nil && !o.doc.IsBlocked():
+	case ok && o.doc != nil:
+		o.doc.checkRulesIfDue()
 		return o.doc, nil
-	case o.err != nil && !o.isErrReported:
-		o.isErrReported = true
+	case ok && o.err != nil:
+		delete(svc.documentLoads, key)
 		return nil, o.err
-	case o.doc == nil && o.err == nil:
+	case ok:
 		return nil, nil
-	default:
-		o = &documentLoadResult{rules: rules, wasBlocked: o.wasBlocked || o.doc != nil}
 	}
+	o = &documentLoadResult{rules: rules}
 	svc.documentLoads[key] = o
-	if info, cached := login.Session.CachedDocumentInfo(ref); cached && !o.wasBlocked {
-		o.doc = svc.newDocument(login, ref, rules, info)
+	if info, cached := login.Session.CachedDocumentInfo(ref); cached {
+		o.doc = svc.newDocument(login, ref, info)
 		return o.doc, nil
 	}
 	svc.device.Go(func() { svc.loadDocumentInfo(login, ref, o) })
@@ -122,22 +118,17 @@ func (svc *Service) Signatures(meetingID string, item meeting.ItemID, hash strin
 	return d.Signatures(), nil
 }
 
-func (svc *Service) newDocument(login *device.Login, ref session.DocumentRef, rules meeting.Handling, info protocol.DocumentInfo) *Document {
-	return &Document{session: login.Session, ref: ref, rules: rules, info: info, device: svc.device, login: login}
+func (svc *Service) newDocument(login *device.Login, ref session.DocumentRef, info protocol.DocumentInfo) *Document {
+	return &Document{session: login.Session, ref: ref, info: info, device: svc.device, login: login}
 }
 
 func (svc *Service) loadDocumentInfo(login *device.Login, ref session.DocumentRef, load *documentLoadResult) {
-	var info protocol.DocumentInfo
-	var err error
-	if load.wasBlocked {
-		err = login.Session.CheckAccess(login.Context, ref)
-	}
-	if err == nil {
-		info, err = login.Session.DocumentInfo(login.Context, ref)
-	}
+	info, err := login.Session.DocumentInfo(login.Context, ref)
 	svc.mu.Lock()
-	if load.err = err; err == nil {
-		load.doc = svc.newDocument(login, ref, load.rules, info)
+	if err != nil {
+		load.err = err
+	} else {
+		load.doc = svc.newDocument(login, ref, info)
 	}
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
@@ -238,32 +229,22 @@ func (d *Document) refreshSignatures() {
 	d.device.MarkChanged()
 }
 
-// IsBlocked reports whether the file has become confidential in another place, and was deleted from the cache. A screen
-// must then load the document again, which gives the server's refusal. IsBlocked may ask the server in the background;
-// the device notifies its subscribers if the result changes.
+// IsBlocked reports whether the file has become confidential in another place, and must be closed. It may ask the server
+// in the background; the device notifies its subscribers if the result changes.
 func (d *Document) IsBlocked() bool {
-	d.mu.Lock()
-	count := d.session.MeetingListFetchCount()
-	isBlocked, isDue := d.isBlocked, d.rulesAskedAt != count
-	d.rulesAskedAt = count
-	d.mu.Unlock()
-	if isDue && !isBlocked {
-		d.device.Go(d.checkRules)
-	}
-	return isBlocked
+	d.checkRulesIfDue()
+	return d.session.View().BlockedDocuments[d.ref]
 }
 
-// checkRules keeps a watermarked copy that belongs to another place. After any error, the next meeting list causes
-// another check ([A23]).
-func (d *Document) checkRules() {
-	err := d.session.CheckAccess(d.login.Context, d.ref)
-	if session.CodeOf(err) != string(meeting.ConfidentialElsewhere) || d.session.DeleteCachedFile(d.ref.Hash, d.rules.IsConfidential()) != nil {
-		return
-	}
+func (d *Document) checkRulesIfDue() {
 	d.mu.Lock()
-	d.isBlocked = true
+	count := d.session.MeetingListFetchCount()
+	isDue := d.rulesAskedAt != count
+	d.rulesAskedAt = count
 	d.mu.Unlock()
-	d.device.MarkChanged()
+	if isDue {
+		d.device.Go(func() { d.session.CheckRules(d.login.Context, d.ref) })
+	}
 }
 
 // reopenAfter is the time without a page request after which showing a document counts as opening it again.

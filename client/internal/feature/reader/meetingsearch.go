@@ -136,7 +136,7 @@ func (svc *Service) MeetingSearchResults() MeetingSearchView {
 		if here {
 			m = removeHiddenHits(svc.meetingSearch.meetingStatesAtSearch[id], s, view.Me.ID, m)
 		}
-		m = removeWithdrawnHits(s, view.Roster.ErasedFiles, m)
+		m = removeWithdrawnHits(s, view, m)
 		if len(m.Hits) > 0 || v.Phrase == "" && (!here || matchesUnit(s, view.Me.ID, v.Filter)) {
 			left = append(left, m)
 		}
@@ -177,8 +177,10 @@ func removeHiddenHits(atSearch, current meeting.State, person meeting.PersonID, 
 
 // removeWithdrawnHits removes the hits in documents that were recalled, erased or made confidential since the search.
 // The page count then covers only the remaining hits, as in removeHiddenHits.
-func removeWithdrawnHits(s meeting.State, erased map[string]bool, m protocol.MeetingMatch) protocol.MeetingMatch {
-	left := slices.DeleteFunc(slices.Clone(m.Hits), func(h protocol.MeetingHit) bool { return index.IsWithdrawn(s, erased, h) })
+func removeWithdrawnHits(s meeting.State, view session.View, m protocol.MeetingMatch) protocol.MeetingMatch {
+	left := slices.DeleteFunc(slices.Clone(m.Hits), func(h protocol.MeetingHit) bool {
+		return index.IsWithdrawn(s, view.Roster.ErasedFiles, h) || h.In == protocol.HitInPage && view.IsFileBlocked(h.Hash)
+	})
 	if len(left) < len(m.Hits) {
 		m.Hits, m.Pages = left, countPageHits(left)
 	}

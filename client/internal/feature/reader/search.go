@@ -157,6 +157,9 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 	v, m := search.view, view.Meetings[meetingID]
 	issued := issuedVersions(m, view.Me.ID)
 	for _, h := range search.hits {
+		if view.Roster.ErasedFiles[h.Hash] || view.IsFileBlocked(h.Hash) || handlingOf(m, h.Position.Item, h.Hash).IsConfidential() {
+			continue
+		}
 		group := DocumentSearchHits{Hash: h.Hash}
 		if d, ok := m.Contents[h.Position.Item].Document(h.Position.Place.Document); ok && agenda.ResolvePosition(m, h.Position) == h.Position {
 			group.Item, group.ItemNumber, group.Document, group.Title = h.Position.Item, m.ItemNumber(h.Position.Item), d.ID, d.Title

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/annotations"
@@ -76,6 +77,7 @@ type projectorModel struct {
 	Scale        float32
 	SlideIndex   int
 	ClockWidth   float32
+	IsBlocked    bool
 }
 
 // slideInterval applies to content that does not fit on the projector and is split into parts. It is how long each part
@@ -119,7 +121,7 @@ func (p *Page) Model() any {
 	m.Items = stripItemDetails(m.Items)
 	m.Document.Progress = session.DownloadProgress{}
 	m.Status = agenda.Status{ConnState: m.Status.ConnState}
-	return projectorModel{m, p.documentHash, scale, p.slideIndex(), p.speakerTime.NaturalWidth()}
+	return projectorModel{m, p.documentHash, scale, p.slideIndex(), p.speakerTime.NaturalWidth(), p.isBlocked()}
 }
 
 // followClocks runs the timers of the speaker and the vote, and requests an update for the next slide.
@@ -158,6 +160,10 @@ func (p *Page) loadDocument() {
 	} else if p.load.Err != nil {
 		p.doc, p.documentHash = nil, ""
 	}
+}
+
+func (p *Page) isBlocked() bool {
+	return p.doc == nil && device.ErrorCode(p.load.Err) == string(meeting.ConfidentialElsewhere)
 }
 
 // followPresenterViewport zooms the page so that its text fills the projector's width, and scrolls to the part that the
@@ -257,6 +263,8 @@ func (p *Page) drawCurrentItem() fyne.CanvasObject {
 		return p.questionsCard()
 	case v.Page == 0:
 		return p.messageCard(v.Title, numberedTitle(v.Item), v.Item.Unit)
+	case p.isBlocked():
+		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("reader.blocked"))
 	case p.doc == nil:
 		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("reader.loading"))
 	}

@@ -71,6 +71,19 @@ func TestExtremeDataFitsProjector(t *testing.T) {
 	}
 }
 
+func TestProjectorSaysWhyABlockedDocumentIsGone(t *testing.T) { // [A23]
+	f := screentest.FakeWithExtremeData()
+	f.ProjectorView = screentest.SampleProjector()
+	s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true}, projectorSizes[0])
+	s.Update()
+	f.Doc.Blocked = true
+	f.Doc, f.DocumentLoadErr = nil, device.NewError(string(meeting.ConfidentialElsewhere))
+	s.Update()
+	if !s.ShowsText(i18n.T("reader.blocked")) {
+		t.Error("no reason is shown")
+	}
+}
+
 // projectorStates returns the states of the projector view in the order of a meeting.
 func projectorStates() []struct {
 	name   string

@@ -114,7 +114,7 @@ type Page struct {
 	scrolledByUser, showsJumpToPresenterButton, isViewportPrivate bool
 	presenterScrollFraction                                       float64 // presenter's position as a fraction of the page height; the projector starts there
 	projectorHintShown                                            bool    // the hint on moving the projector view has been shown
-	scroll                                                        *widget.Scroll
+	scroll, messageScroll                                         *widget.Scroll
 	speakerControls                                               display.RequestToSpeakControls
 	floorMeetingID                                                string      // the meeting of speakerControls
 	lastModel                                                     readerModel // the model from which the bars are built
@@ -129,7 +129,8 @@ func newPage(a *Area, meetingID string) *Page {
 
 func newPageWith(a *Area, o display.ReaderOptions) *Page {
 	meetingID := o.File.Meeting
-	r := &Page{Area: a, meetingID: meetingID, pageView: pageview.NewPageView(), scroll: pane.NewScroll(), speakerControls: a.NewFloorControls(meetingID)}
+	r := &Page{Area: a, meetingID: meetingID, pageView: pageview.NewPageView(), scroll: pane.NewScroll(), messageScroll: pane.NewScroll(),
+		speakerControls: a.NewFloorControls(meetingID)}
 	if r.options, r.cursor = o, o.Cursor; r.cursor == nil {
 		r.cursor = reader.NewCursor(o.File.View(o.FirstPage).Position, r.fileView)
 	}
@@ -336,18 +337,18 @@ func (r *Page) drawRows() (top, middle, bottom fyne.CanvasObject) {
 	middle = r.textLayer.withActionBar(r.annotator.withLayerBorder(r.pageView))
 	switch {
 	case r.readerView.IsErased:
-		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("erase.chip"), "", nil))
+		middle = pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("erase.chip"), "", nil))
 	case r.readerView.Position.IsZero():
 		middle = r.emptyState()
 	case r.readerView.Document.BlockedCode != "":
-		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, display.ConfidentialLabel(r.readerView.Document), i18n.Refusal(r.readerView.Document.BlockedCode), nil))
+		middle = pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.Lock, display.ConfidentialLabel(r.readerView.Document), i18n.Refusal(r.readerView.Document.BlockedCode), nil))
 	case device.ErrorCode(r.load.Err) == string(meeting.ConfidentialElsewhere): // it opens by itself once the rules are lifted
-		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("reader.blocked"), i18n.ErrorMessage(r.load.Err), nil))
+		middle = pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("reader.blocked"), i18n.ErrorMessage(r.load.Err), nil))
 	case r.load.Err != nil:
 		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, r.retry).WithIcon(icons.RefreshCw)
-		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(r.load.Err), again))
+		middle = pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(r.load.Err), again))
 	case r.doc == nil:
-		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil))
+		middle = pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil))
 	case r.reflow.Enabled:
 		middle = r.reflow.Draw(middle)
 	}
@@ -410,20 +411,20 @@ func (r *Page) chooseInitialFitMode() {
 
 func (r *Page) emptyState() fyne.CanvasObject {
 	if r.IsConsole() {
-		return pane.FillScrollWithColumn(r.scroll, pane.ListWidth, r.console.Placeholder())
+		return pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, r.console.Placeholder())
 	}
 	if r.isIndependent() {
-		return pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.Refusal("not_found"), "", nil))
+		return pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.Refusal("not_found"), "", nil))
 	}
 	if ended := display.MeetingEndedLabel(r.readerView.Phase); ended != "" {
 		agenda := widget.NewButton(display.ReaderBackLabel(r.meetingID), widget.ButtonFilled, r.leaveReader).WithIcon(icons.List)
-		return pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.CircleCheck, ended, "", agenda))
+		return pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.CircleCheck, ended, "", agenda))
 	}
 	title, help := i18n.T("reader.no_document"), ""
 	if r.readerView.Presenting.Position.IsZero() {
 		title = i18n.T("projector.no_page")
 	}
-	return pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.BookOpen, title, help, nil))
+	return pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.BookOpen, title, help, nil))
 }
 
 // cornerIndicators returns what no top bar shows, the state of the connection, which would move the buttons of a bar, and

@@ -40,6 +40,7 @@ func TestTextIsDroppedWhenDocumentBecomesConfidential(t *testing.T) {
 
 func TestBlockedDocumentGivesWayToTheReason(t *testing.T) { // [A23]
 	s, r := openWithScreenReader(t)
+	s.TopView().(*Page).openSidePanel = pagesPanel // it has its own scroll container
 	s.Fake.Doc.Blocked = true
 	s.Fake.Doc, s.Fake.DocumentLoadErr = nil, device.NewError(string(meeting.ConfidentialElsewhere))
 	s.Update()
