@@ -5,6 +5,7 @@ package controller
 import (
 	"bytes"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"phonghop/client/internal/core/device"
@@ -110,6 +111,13 @@ func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 			_, err = open.PageImage(t.Context(), 1, protocol.WidthLarge)
 			d.mustSucceed(err)
 			d.waitFor("the text", func() bool { return d.searchAndWait(shelf.MeetingID, reader.SearchScope{}, "bao cao").HitCount > 0 })
+			hasExcerpt := func(v reader.MeetingSearchView) bool {
+				return slices.ContainsFunc(v.Meetings, func(m protocol.MeetingMatch) bool { return m.Meeting.ID == shelf.MeetingID && m.Pages > 0 })
+			}
+			d.waitFor("the index", func() bool { return hasExcerpt(d.findMeetingsAndWait(reader.MeetingFilter{}, "bao cao")) })
+			d.mustSucceed(d.Reader.OpenDocument(shelf.MeetingID, shelf.Item, shelf.Document, 0, 1))
+			d.mustSucceed(d.Reader.ToggleBookmark(shelf.MeetingID, d.Reader.CurrentPosition(shelf.MeetingID)))
+			d.waitFor("the bookmark", func() bool { return len(d.annotatedPages(shelf.MeetingID)) > 0 })
 
 			secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetDocumentHandling{Item: m.item, Document: copied, Handling: meeting.Handling{Watermark: true}}))
 			d.waitFor("the open document to close", open.IsBlocked)
@@ -127,12 +135,35 @@ func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 			if d.Reader.SearchResults(shelf.MeetingID).HitCount > 0 || d.Reader.HasCover(shelf.MeetingID, shelf.Item, hash) {
 				t.Error("its excerpts or its cover are still shown")
 			}
+			if hasExcerpt(d.Reader.MeetingSearchResults()) {
+				t.Error("the search of all meetings still has its excerpts")
+			}
+			if !d.Annotations.Summary(shelf.MeetingID).Items[0].Documents[0].IsConfidential {
+				t.Error("the notes still show parts of its pages")
+			}
 
 			secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetDocumentHandling{Item: m.item, Document: copied}))
 			d.waitFor("the end of the block, without opening the document", func() bool { return d.Reader.HasCover(shelf.MeetingID, shelf.Item, hash) })
 			d.waitFor("the document to return", load)
 		})
 	}
+}
+
+func TestBlockedDocumentIsNotWaitingForItsDownload(t *testing.T) { // [A23]
+	r, secretary, d := servertest.New(t), startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	file := samplePDF("Báo cáo", 1)
+	plain, other := openTestMeetingWith(secretary, file), admin.ItemForm{Title: "Nhân sự", Kind: meeting.ItemReport, Restricted: true}
+	item, err := secretary.MeetingAdmin.AddItem(plain.id, other, "")
+	secretary.mustSucceed(err)
+	copied, err := secretary.Library.Copy(library.Source{Place: library.Place{MeetingID: plain.id, Item: plain.item}, Document: plain.doc}, library.Place{MeetingID: plain.id, Item: item})
+	secretary.mustSucceed(err)
+	secretary.mustSucceed(secretary.Device.Submit(plain.id, meeting.SetDocumentHandling{Item: item, Document: copied, Handling: meeting.Handling{Watermark: true}}))
+	secretary.waitFor("the rules", func() bool { return secretary.Agenda.Meeting(plain.id).Status.PendingCommands == 0 })
+	d.signIn(r, servertest.Delegate, false)
+	d.Device.OpenMeeting(plain.id)
+	d.waitFor("the refusal", func() bool { return d.Device.SessionView().IsFileBlocked(plain.documentHash) })
+	d.waitFor("an empty counter", func() bool { return d.Agenda.Meeting(plain.id).Status.TotalDocuments == 0 })
 }
 
 func TestOnlineOnlyDocumentIsNeverStored(t *testing.T) {

@@ -87,8 +87,9 @@ func (c MeetingContext) Status() Status {
 	st := SyncStatusOf(c.View)
 	for _, content := range c.State.Contents {
 		for _, d := range content.Documents {
-			progress, isPrefetched := c.View.DownloadProgressByHash[d.LatestVersion().Hash]
-			if isPrefetched || !c.State.Purpose.IsShelf() && !d.Handling.IsConfidential() {
+			hash := d.LatestVersion().Hash
+			progress, isPrefetched := c.View.DownloadProgressByHash[hash]
+			if isPrefetched || !c.State.Purpose.IsShelf() && !d.Handling.IsConfidential() && !c.View.Roster.ErasedFiles[hash] && !c.View.IsFileBlocked(hash) {
 				st.TotalDocuments++
 			}
 			if progress.IsComplete() {

@@ -42,6 +42,11 @@ func (svc *Service) Summary(meetingID string) Summary {
 	items := s.Collect(func(id meeting.LayerID, d meeting.Document) []notesummary.Page {
 		return svc.pagesOf(meetingID, s, id, d)
 	})
+	for _, item := range items {
+		for i, d := range item.Documents {
+			item.Documents[i].IsConfidential = d.IsConfidential || slices.ContainsFunc(d.Pages, func(p notesummary.Page) bool { return v.IsFileBlocked(p.Hash) })
+		}
+	}
 	return Summary{s.State.Exists(), offersSpeakingNotes(s.State), items}
 }
 

@@ -179,7 +179,9 @@ func removeHiddenHits(atSearch, current meeting.State, person meeting.PersonID, 
 // The page count then covers only the remaining hits, as in removeHiddenHits.
 func removeWithdrawnHits(s meeting.State, view session.View, m protocol.MeetingMatch) protocol.MeetingMatch {
 	left := slices.DeleteFunc(slices.Clone(m.Hits), func(h protocol.MeetingHit) bool {
-		return index.IsWithdrawn(s, view.Roster.ErasedFiles, h) || h.In == protocol.HitInPage && view.IsFileBlocked(h.Hash)
+		d, _ := s.Contents[meeting.ItemID(h.Item)].Document(meeting.DocumentID(h.Document))
+		v, _ := d.Version(h.Version)
+		return index.IsWithdrawn(s, view.Roster.ErasedFiles, h) || h.In == protocol.HitInPage && view.IsFileBlocked(cmp.Or(h.Hash, v.Hash))
 	})
 	if len(left) < len(m.Hits) {
 		m.Hits, m.Pages = left, countPageHits(left)
