@@ -88,8 +88,11 @@ func (c MeetingContext) Status() Status {
 	for _, content := range c.State.Contents {
 		for _, d := range content.Documents {
 			hash := d.LatestVersion().Hash
+			if c.View.Roster.ErasedFiles[hash] || c.View.IsFileBlocked(hash) {
+				continue
+			}
 			progress, isPrefetched := c.View.DownloadProgressByHash[hash]
-			if isPrefetched || !c.State.Purpose.IsShelf() && !d.Handling.IsConfidential() && !c.View.Roster.ErasedFiles[hash] && !c.View.IsFileBlocked(hash) {
+			if isPrefetched || !c.State.Purpose.IsShelf() && !d.Handling.IsConfidential() {
 				st.TotalDocuments++
 			}
 			if progress.IsComplete() {
