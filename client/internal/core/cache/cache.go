@@ -87,7 +87,8 @@ type Store struct {
 
 	mu                       sync.Mutex
 	indexByFileName          map[string]*fileIndexEntry
-	totalPageBytes           int64 // total size of the pages
+	undeletedFiles           map[string]bool // not in the index, but still in the backend because removing them failed
+	totalPageBytes           int64           // total size of the pages
 	evictionCount            uint64
 	protectedDocsByNamespace map[string]map[string]bool
 	retainedDocsByNamespace  map[string]map[string]bool
@@ -103,7 +104,7 @@ type fileIndexEntry struct {
 
 // newStore indexes the backend's files. If listing fails, the store starts empty.
 func newStore(b storageBackend, maxBytes int64, now func() time.Time) *Store {
-	s := &Store{backend: b, maxBytes: maxBytes, now: now, indexByFileName: map[string]*fileIndexEntry{},
+	s := &Store{backend: b, maxBytes: maxBytes, now: now, indexByFileName: map[string]*fileIndexEntry{}, undeletedFiles: map[string]bool{},
 		protectedDocsByNamespace: map[string]map[string]bool{}, retainedDocsByNamespace: map[string]map[string]bool{}}
 	all, err := b.list()
 	if err != nil {

@@ -122,16 +122,28 @@ func (s *Session) deleteCachedFile(hash string, withWatermarked bool) error {
 func (s *Session) MeetingListFetchCount() int64 { return s.meetingListFetchCount.Load() }
 
 // CheckRules asks the server whether a file is confidential in another place, which the device may not see, and updates
-// View.BlockedDocuments ([A23]). Without an answer nothing changes.
+// View.BlockedDocuments ([A23]). Without an answer nothing changes, and MeetingListFetchCount increases after a delay or
+// after the next connection, so that the caller checks again.
 func (s *Session) CheckRules(ctx context.Context, r DocumentRef) {
+	if s.checkRulesOnce(ctx, r) != nil && s.isConnected() {
+		trySignal(s.retryMeetingList)
+	}
+}
+
+// checkRulesOnce returns an error only if the failure is temporary.
+func (s *Session) checkRulesOnce(ctx context.Context, r DocumentRef) error {
 	part := documentInfoPart(r) // not downloaded as a part, which may share the request of another place
 	part.rules = s.rulesOf(r.Hash)
 	_, err := s.opt.Server.fetchRange(ctx, part.callFor(s.rendererVersions.current.Load()), "")
-	if CodeOf(err) == string(meeting.ConfidentialElsewhere) {
+	switch {
+	case isTemporary(err):
+		return err
+	case CodeOf(err) == string(meeting.ConfidentialElsewhere):
 		s.blockDocument(r)
-	} else if !isTemporary(err) && s.View().BlockedDocuments[r] {
+	case s.View().BlockedDocuments[r]:
 		s.setBlocked(r, false)
 	}
+	return nil
 }
 
 // blockDocument deletes a file that the server refuses. It keeps a watermarked copy that belongs to another place.
@@ -143,7 +155,7 @@ func (s *Session) blockDocument(r DocumentRef) {
 	hasOwnRules := slices.ContainsFunc(v.Meetings[r.Meeting].Contents[r.Item].Documents, func(d meeting.Document) bool {
 		return d.Handling.IsConfidential() && slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == r.Hash })
 	})
-	_ = s.deleteCachedFile(r.Hash, hasOwnRules) // it must close even if the disk fails
+	_ = s.deleteCachedFile(r.Hash, hasOwnRules) // it must close even if the disk fails; fetchMeetingList retries
 	s.setBlocked(r, true)
 	s.RefreshMeetingList() // the rules may have been lifted since the refusal
 }

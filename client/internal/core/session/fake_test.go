@@ -56,6 +56,8 @@ type fakeServer struct {
 	unblockPageResponses    chan struct{}         // page requests block until it is closed
 	wipeScope               string                // wipe instruction sent on sign-out
 	recognition             *protocol.Recognition // if set, every page is a scan
+	infoErrorCode           string                // refuses requests for document info with this code
+	recalledHashes          []string              // sent with the meeting list
 	rendererVersion         int                   // also added to the width of rendered pages
 }
 
@@ -341,7 +343,7 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 	status := http.StatusOK
 	switch {
 	case r.URL.Path == "/v1/meetings":
-		body = must(json.Marshal(protocol.Meetings{Meetings: []protocol.MeetingSummary{{ID: testMeetingID, Title: "Họp", Phase: string(f.state.Phase)}}}))
+		body = must(json.Marshal(protocol.Meetings{Recalled: f.recalledHashes, Meetings: []protocol.MeetingSummary{{ID: testMeetingID, Title: "Họp", Phase: string(f.state.Phase)}}}))
 	case r.URL.Path == "/v1/me":
 		status, body = http.StatusUnauthorized, must(json.Marshal(protocol.Problem{Code: protocol.CodeSignInRequired, Wipe: f.wipeScope}))
 	case r.URL.Path == "/v1/devices/current":
@@ -350,6 +352,11 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 		if json.NewDecoder(r.Body).Decode(&report) == nil {
 			f.reports = append(f.reports, report)
 		}
+	case r.URL.Path == protocol.ConfirmRecall.With(protocol.RecallConfirmation{}).Call.Path:
+		f.requestedPaths, f.recalledHashes, status = append(f.requestedPaths, "recall"), nil, http.StatusNoContent
+	case f.infoErrorCode != "" && strings.HasSuffix(r.URL.Path, "/info"):
+		f.requestedPaths = append(f.requestedPaths, "info")
+		status, body = http.StatusForbidden, must(json.Marshal(protocol.Problem{Code: f.infoErrorCode}))
 	case f.bodyOverrides[path] != nil:
 		f.requestedPaths = append(f.requestedPaths, path)
 		body = f.bodyOverrides[path]

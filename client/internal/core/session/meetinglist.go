@@ -2,6 +2,7 @@ package session
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -20,6 +21,11 @@ func (s *Session) meetingListLoop() {
 			return
 		case <-s.wakeMeetingListLoop:
 		case <-again:
+		case <-s.retryMeetingList:
+			if again == nil {
+				again = time.After(meetingListRetryDelay)
+			}
+			continue
 		}
 		again = nil
 		if err := s.fetchMeetingList(s.ctx); err != nil && s.isConnected() {
@@ -67,8 +73,10 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 			}
 		}
 	})
+	// Deletions come first, because the checks take one request each.
+	err = errors.Join(s.deleteRecalledFiles(ctx, list.Recalled), s.opt.UserCache.RetryDeletions())
 	for r := range s.View().BlockedDocuments {
-		s.CheckRules(ctx, r)
+		err = errors.Join(err, s.checkRulesOnce(ctx, r))
 	}
-	return s.deleteRecalledFiles(ctx, list.Recalled)
+	return err
 }

@@ -63,7 +63,9 @@ type Session struct {
 
 	// These channels wake the background loops. Each has a buffer of one.
 	wakeConnectLoop, wakePersistLoop, wakePrefetchLoop, wakeMeetingListLoop, wakeOrphanedOutboxLoop, wakeRecognitionLoop chan struct{}
-	wakeActivityLoop                                                                                                     chan struct{}
+
+	retryMeetingList chan struct{} // wakes meetingListLoop after meetingListRetryDelay
+	wakeActivityLoop chan struct{}
 
 	pruneMu, claimMu sync.Mutex // lock these before mu
 
@@ -127,8 +129,9 @@ func Start(o Options) *Session {
 	s := &Session{
 		opt: o, ctx: ctx, cancel: cancel, connState: ConnConnecting, wakeActivityLoop: signal(),
 		wakeConnectLoop: signal(), wakePersistLoop: signal(), wakePrefetchLoop: signal(), wakeMeetingListLoop: signal(), wakeOrphanedOutboxLoop: signal(), wakeRecognitionLoop: signal(),
-		replica:         replica.New(replica.Options{Person: o.Me.ID, Client: o.DeviceID, Program: o.ClientVersion}),
-		knownMeetingIDs: map[string]bool{}, subscribedMeetingIDs: map[string]bool{}, followerCountsByStream: map[string]FollowerCounts{}, viewportByStream: map[string]Viewport{},
+		retryMeetingList: signal(),
+		replica:          replica.New(replica.Options{Person: o.Me.ID, Client: o.DeviceID, Program: o.ClientVersion}),
+		knownMeetingIDs:  map[string]bool{}, subscribedMeetingIDs: map[string]bool{}, followerCountsByStream: map[string]FollowerCounts{}, viewportByStream: map[string]Viewport{},
 		isFollowingByStream: map[string]bool{}, cacheSaveState: newUnsavedChanges(), documentDownloads: newDocumentDownloadState(), ink: newLiveAnnotationState(),
 	}
 	s.loadFromCache()
