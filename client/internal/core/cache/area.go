@@ -181,46 +181,25 @@ func (a *Area) DeleteDocumentPart(doc, name string) error {
 	return a.store.remove(a.pagePath(doc, name))
 }
 
-// DeleteDocuments removes all parts of the given documents, including those that other browser tabs stored.
+// DeleteDocuments removes all parts of the given documents, including those that other browser tabs stored. It
+// returns an error while a part remains, even one that an earlier call or an eviction failed to remove.
 func (a *Area) DeleteDocuments(docs ...string) error {
 	unwanted := setOfHashedNames(docs)
 	a.store.mu.Lock()
 	var victims []string
-	for _, name := range slices.AppendSeq(slices.Collect(maps.Keys(a.store.undeletedFiles)), maps.Keys(a.store.indexByFileName)) {
+	for _, name := range slices.AppendSeq(slices.Collect(maps.Keys(a.store.undeletedPages)), maps.Keys(a.store.indexByFileName)) {
 		if area, doc := splitPageFileName(name); area == a.dir && unwanted[doc] {
 			victims = append(victims, name)
 		}
 	}
 	a.store.mu.Unlock()
-	err := a.store.removeOrRemember(victims)
+	err := a.removeAll(victims)
 	if shared, ok := a.store.backend.(sharedBackend); ok {
 		for _, doc := range docs {
 			err = errors.Join(err, shared.removePrefix(a.pagePath(doc, ""), nil))
 		}
 	}
 	return err
-}
-
-// RetryDeletions deletes the files that DeleteDocuments has failed to delete since the store was opened.
-func (a *Area) RetryDeletions() error {
-	a.store.mu.Lock()
-	victims := slices.DeleteFunc(slices.Collect(maps.Keys(a.store.undeletedFiles)), func(name string) bool { return !strings.HasPrefix(name, a.dir+"/") })
-	a.store.mu.Unlock()
-	return a.store.removeOrRemember(victims)
-}
-
-// removeOrRemember removes files, and keeps the names of those that remain in undeletedFiles.
-func (s *Store) removeOrRemember(names []string) (errs error) {
-	for _, name := range names {
-		err := s.remove(name)
-		errs = errors.Join(errs, err)
-		s.mu.Lock()
-		if s.undeletedFiles[name] = true; err == nil {
-			delete(s.undeletedFiles, name)
-		}
-		s.mu.Unlock()
-	}
-	return errs
 }
 
 // RetainOnlyDocuments limits the area to the given documents. It deletes all others and makes PutDocumentPart reject them.

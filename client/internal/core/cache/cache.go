@@ -12,6 +12,7 @@ import (
 	"errors"
 	"hash/crc32"
 	"io/fs"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -87,8 +88,9 @@ type Store struct {
 
 	mu                       sync.Mutex
 	indexByFileName          map[string]*fileIndexEntry
-	undeletedFiles           map[string]bool // not in the index, but still in the backend because removing them failed
-	totalPageBytes           int64           // total size of the pages
+	undeletedPages           map[string]bool // removed from the index, but not yet from the backend
+	isRemovalRetryScheduled  bool
+	totalPageBytes           int64 // total size of the pages
 	evictionCount            uint64
 	protectedDocsByNamespace map[string]map[string]bool
 	retainedDocsByNamespace  map[string]map[string]bool
@@ -104,7 +106,7 @@ type fileIndexEntry struct {
 
 // newStore indexes the backend's files. If listing fails, the store starts empty.
 func newStore(b storageBackend, maxBytes int64, now func() time.Time) *Store {
-	s := &Store{backend: b, maxBytes: maxBytes, now: now, indexByFileName: map[string]*fileIndexEntry{}, undeletedFiles: map[string]bool{},
+	s := &Store{backend: b, maxBytes: maxBytes, now: now, indexByFileName: map[string]*fileIndexEntry{}, undeletedPages: map[string]bool{},
 		protectedDocsByNamespace: map[string]map[string]bool{}, retainedDocsByNamespace: map[string]map[string]bool{}}
 	all, err := b.list()
 	if err != nil {
@@ -181,8 +183,7 @@ func (s *Store) get(name string) (data []byte, ok bool) {
 		data, err = s.unseal(name, raw)
 	}
 	if !read || errors.Is(err, errCorrupt) {
-		s.removeFromIndex(name)
-		_ = s.backend.remove(name) // already removed from the index
+		_ = s.removeWithoutNameLock(name) // already removed from the index
 	}
 	l.Unlock()
 	if err != nil {
@@ -284,6 +285,7 @@ func (s *Store) addToIndex(name string, size int64, isPageFile bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.removeFromIndexLocked(name)
+	delete(s.undeletedPages, name)
 	now := s.now()
 	s.indexByFileName[name] = &fileIndexEntry{size: size, lastUsed: now, lastUsedSavedAt: now, evictable: isPageFile}
 	if isPageFile {
@@ -291,12 +293,57 @@ func (s *Store) addToIndex(name string, size int64, isPageFile bool) {
 	}
 }
 
+// removalRetryDelay is the time between attempts to remove a page, e.g. one that a virus scanner holds open.
+const removalRetryDelay = 5 * time.Second
+
+// remove deletes a file. If that fails for a page, the page cannot be read any more, and the store keeps trying.
 func (s *Store) remove(name string) error {
 	l := s.mutexForName(name)
 	l.Lock()
 	defer l.Unlock()
+	return s.removeWithoutNameLock(name)
+}
+
+func (s *Store) removeWithoutNameLock(name string) error {
+	if isPageFileName(name) {
+		s.mu.Lock()
+		s.undeletedPages[name] = true
+		s.mu.Unlock()
+	}
 	s.removeFromIndex(name)
-	return s.backend.remove(name)
+	return s.removeFromBackend(name)
+}
+
+// removeFromBackend schedules another attempt if it fails for a page.
+func (s *Store) removeFromBackend(name string) error {
+	err := s.backend.remove(name)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err == nil {
+		delete(s.undeletedPages, name)
+	} else if s.undeletedPages[name] && !s.isRemovalRetryScheduled {
+		s.isRemovalRetryScheduled = true
+		time.AfterFunc(removalRetryDelay, s.retryRemovals)
+	}
+	return err
+}
+
+func (s *Store) retryRemovals() {
+	s.mu.Lock()
+	s.isRemovalRetryScheduled = false
+	names := slices.Collect(maps.Keys(s.undeletedPages))
+	s.mu.Unlock()
+	for _, name := range names {
+		l := s.mutexForName(name)
+		l.Lock()
+		s.mu.Lock()
+		isUndeleted := s.undeletedPages[name] // false if it has been written again
+		s.mu.Unlock()
+		if isUndeleted {
+			_ = s.removeFromBackend(name) // a failure schedules the next attempt
+		}
+		l.Unlock()
+	}
 }
 
 func (s *Store) mutexForName(name string) *sync.Mutex {
@@ -346,8 +393,7 @@ func (s *Store) evictBytes(neededBytes int64) bool {
 	for _, name := range victims {
 		// The caller may already hold the per-file mutex of the file that it is writing, so do not lock the mutex of
 		// the evicted file here.
-		s.removeFromIndex(name)
-		_ = s.backend.remove(name)
+		_ = s.removeWithoutNameLock(name)
 	}
 	return len(victims) > 0
 }
@@ -362,7 +408,7 @@ func (s *Store) EvictedPageCount() uint64 {
 
 func (s *Store) removeAll(names []string) {
 	for _, name := range names {
-		_ = s.remove(name) // already removed from the index; the next start retries
+		_ = s.remove(name) // it is retried
 	}
 }
 

@@ -2,6 +2,7 @@ package session
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
 
@@ -92,29 +93,30 @@ func withHandlingParam(call protocol.Call) protocol.Call {
 
 // deleteRecalledFiles deletes files from the cache, and then confirms that to the server. It also works for meetings
 // that the device is not subscribed to.
-func (s *Session) deleteRecalledFiles(ctx context.Context, hashes []string) error {
-	if len(hashes) == 0 {
-		return nil
-	}
+func (s *Session) deleteRecalledFiles(ctx context.Context, hashes []string) (errs error) {
+	var deleted []string
 	for _, hash := range hashes {
 		if err := s.deleteCachedFile(hash, true); err != nil {
-			return err
+			errs = errors.Join(errs, err)
+		} else {
+			deleted = append(deleted, hash)
 		}
 	}
-	return s.opt.Server.Send(ctx, protocol.ConfirmRecall.With(protocol.RecallConfirmation{Hashes: hashes}).Call, nil)
+	if len(deleted) == 0 {
+		return errs
+	}
+	return errors.Join(errs, s.opt.Server.Send(ctx, protocol.ConfirmRecall.With(protocol.RecallConfirmation{Hashes: deleted}).Call, nil))
 }
 
 // deleteCachedFile deletes the clean parts of a file from the cache, and optionally the watermarked ones.
 func (s *Session) deleteCachedFile(hash string, withWatermarked bool) error {
-	if err := s.opt.UserCache.DeleteDocuments(hash, fileRules{isConfidential: withWatermarked}.cacheKey(hash)); err != nil {
-		return err
-	}
+	err := s.opt.UserCache.DeleteDocuments(hash, fileRules{isConfidential: withWatermarked}.cacheKey(hash))
 	s.closePDFs()
 	s.mu.Lock()
 	s.documentDownloads.removeDocument(hash)
 	s.mu.Unlock()
 	trySignal(s.wakePrefetchLoop)
-	return nil
+	return err
 }
 
 // MeetingListFetchCount returns how often the server has sent the meeting list. It does so after each connection, and
@@ -155,7 +157,7 @@ func (s *Session) blockDocument(r DocumentRef) {
 	hasOwnRules := slices.ContainsFunc(v.Meetings[r.Meeting].Contents[r.Item].Documents, func(d meeting.Document) bool {
 		return d.Handling.IsConfidential() && slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == r.Hash })
 	})
-	_ = s.deleteCachedFile(r.Hash, hasOwnRules) // it must close even if the disk fails; fetchMeetingList retries
+	_ = s.deleteCachedFile(r.Hash, hasOwnRules) // it must close even if the disk fails; the cache retries
 	s.setBlocked(r, true)
 	s.RefreshMeetingList() // the rules may have been lifted since the refusal
 }

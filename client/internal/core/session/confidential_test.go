@@ -92,8 +92,12 @@ func TestFailedDeletionOfBlockedFileIsRetried(t *testing.T) { // [A23]
 		if !s.View().BlockedDocuments[ref] {
 			t.Error("the document is not blocked")
 		}
+		lists := s.MeetingListFetchCount()
 		allow()
 		time.Sleep(time.Minute)
+		if s.MeetingListFetchCount() != lists {
+			t.Error("the retry asked the server")
+		}
 		if _, err := os.Stat(part); err == nil {
 			t.Error("the part is still on the disk")
 		}
@@ -101,22 +105,33 @@ func TestFailedDeletionOfBlockedFileIsRetried(t *testing.T) { // [A23]
 }
 
 func TestRecallIsNotConfirmedWhileAPartRemains(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		f, dir := newFakeServer(1), t.TempDir()
-		s, ref := startWithStoredDocument(t, f, dir)
-		_, allow := preventDeletion(t, dir)
-		f.configure(func() { f.recalledHashes = []string{ref.Hash} })
-		s.RefreshMeetingList()
-		time.Sleep(time.Minute)
-		if slices.Contains(f.requestedDocumentPaths(), "recall") {
-			t.Error("the deletion was confirmed, although it failed")
-		}
-		allow()
-		time.Sleep(time.Minute)
-		if !slices.Contains(f.requestedDocumentPaths(), "recall") {
-			t.Error("the deletion was not confirmed")
-		}
-	})
+	for name, isPrunedFirst := range map[string]bool{"meeting list only": false, "new rules arrive first": true} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				f, dir := newFakeServer(1), t.TempDir()
+				s, ref := startWithStoredDocument(t, f, dir)
+				_, allow := preventDeletion(t, dir)
+				if isPrunedFirst {
+					f.executeAsSecretary(meeting.SetDocumentHandling{Item: ref.Item, Document: "doc", Handling: meeting.Handling{NoOffline: true}})
+					time.Sleep(time.Minute)
+				}
+				f.configure(func() { f.recalledHashes = []string{ref.Hash, fakeHash(2)} })
+				s.RefreshMeetingList()
+				wantUnconfirmed := func(want ...string) {
+					t.Helper()
+					time.Sleep(time.Minute)
+					f.configure(func() {
+						if !slices.Equal(f.recalledHashes, want) {
+							t.Errorf("unconfirmed: %q, want %q", f.recalledHashes, want)
+						}
+					})
+				}
+				wantUnconfirmed(ref.Hash)
+				allow()
+				wantUnconfirmed()
+			})
+		})
+	}
 }
 
 func TestRecallDoesNotWaitForChecksOfBlockedDocuments(t *testing.T) {

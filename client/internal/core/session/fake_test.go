@@ -353,7 +353,10 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 			f.reports = append(f.reports, report)
 		}
 	case r.URL.Path == protocol.ConfirmRecall.With(protocol.RecallConfirmation{}).Call.Path:
-		f.requestedPaths, f.recalledHashes, status = append(f.requestedPaths, "recall"), nil, http.StatusNoContent
+		var confirmed protocol.RecallConfirmation
+		must(0, json.NewDecoder(r.Body).Decode(&confirmed))
+		f.recalledHashes = slices.DeleteFunc(f.recalledHashes, func(hash string) bool { return slices.Contains(confirmed.Hashes, hash) })
+		f.requestedPaths, status = append(f.requestedPaths, "recall"), http.StatusNoContent
 	case f.infoErrorCode != "" && strings.HasSuffix(r.URL.Path, "/info"):
 		f.requestedPaths = append(f.requestedPaths, "info")
 		status, body = http.StatusForbidden, must(json.Marshal(protocol.Problem{Code: f.infoErrorCode}))

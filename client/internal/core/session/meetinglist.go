@@ -73,8 +73,7 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 			}
 		}
 	})
-	// Deletions come first, because the checks take one request each.
-	err = errors.Join(s.deleteRecalledFiles(ctx, list.Recalled), s.opt.UserCache.RetryDeletions())
+	err = s.deleteRecalledFiles(ctx, list.Recalled) // first, because the checks take one request each
 	for r := range s.View().BlockedDocuments {
 		err = errors.Join(err, s.checkRulesOnce(ctx, r))
 	}

@@ -370,13 +370,8 @@ func (s *Session) pruneDocuments() {
 	docs.all, docs.open = s.cacheKeys(docs.all), s.cacheKeys(docs.open)
 	s.mu.Unlock()
 	slices.Sort(docs.all)
-	err := s.opt.UserCache.RetainOnlyDocuments(slices.Compact(docs.all))
+	_ = s.opt.UserCache.RetainOnlyDocuments(slices.Compact(docs.all)) // the cache retries a failed deletion
 	s.opt.UserCache.ProtectFromEviction(docs.open)
-	if err != nil {
-		s.mu.Lock()
-		s.cacheSaveState.saveImmediately = true // retry on the next change
-		s.mu.Unlock()
-	}
 }
 
 // cacheDocumentPart caches a document part. If the cache rejects the document as unknown, cacheDocumentPart updates
