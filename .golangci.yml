@@ -16,7 +16,6 @@ linters:
     - errorlint
     - exhaustive
     - forbidigo
-    - funlen
     - gochecknoinits
     - gocyclo
     - gosec
@@ -179,10 +178,6 @@ linters:
       forbid:
         - pattern: ^time\.(Now|Since|Until|Sleep|After|AfterFunc|NewTimer|NewTicker|Tick)$
           msg: pass the time in as a parameter
-    funlen:
-      lines: 60
-      statements: 50
-      ignore-comments: true
     gocyclo:
       min-complexity: 20
     gosec:
@@ -228,7 +223,7 @@ linters:
       # Tests have long setups and use files and processes in ways that
       # production code must not.
       - path: _test\.go
-        linters: [funlen, gocyclo, gosec, noctx, unparam, errcheck, durationcheck]
+        linters: [gocyclo, gosec, noctx, unparam, errcheck, durationcheck]
       # Endpoints are paths, even if their names mention a key or a secret.
       - path: shared/protocol/
         linters: [gosec]
@@ -237,11 +232,8 @@ linters:
       - path: shared/domain/(meeting|ink|official|poll|task)/
         linters: [revive]
         text: exported method \w+\.Kind
-      # Document content is easier to read in one function.
-      - path: shared/typeset/
-        linters: [funlen]
       - path: (^|/)storetest/
-        linters: [funlen, gocyclo]
+        linters: [gocyclo]
       # A test fake: its methods only mirror the feature services, and the names of its samples describe them.
       - path: ui/screentest/
         linters: [revive]

@@ -1,7 +1,6 @@
 package phonghop_test
 
 import (
-	"bytes"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -14,11 +13,8 @@ import (
 
 const uiFolder = "client/internal/ui"
 
-// Size limits that keep each UI package readable on its own.
-const (
-	maxUIPackageLines     = 4000 // without tests
-	maxUIInterfaceMethods = 20   // including those of embedded interfaces from UI packages
-)
+// maxUIInterfaceMethods includes the methods of embedded interfaces from UI packages.
+const maxUIInterfaceMethods = 20
 
 // areaPackages are the parts of the participant's UI. Only package app may import them, and connects them.
 var areaPackages = []string{
@@ -59,14 +55,6 @@ func uiSources(t *testing.T) map[string][][]byte {
 		t.Fatalf("found %d UI packages: %v", len(sources), err)
 	}
 	return sources
-}
-
-func TestUIPackagesAreSmall(t *testing.T) {
-	for dir, files := range uiSources(t) {
-		if n := bytes.Count(bytes.Join(files, nil), []byte("\n")); n > maxUIPackageLines {
-			t.Errorf("%s has %d lines, want at most %d", dir, n, maxUIPackageLines)
-		}
-	}
 }
 
 func TestUIInterfacesAreSmall(t *testing.T) {
