@@ -122,7 +122,7 @@ func (p *popup) panelBounds(window fyne.Size) (fyne.Position, fyne.Size) {
 	switch {
 	case below >= height || below >= above && below >= theme.Scaled(minPopupHeight):
 		return fyne.NewPos(x, bottom), fyne.NewSize(width, min(height, below))
-	case above >= min(height, theme.Scaled(minPopupHeight)):
+	case above >= min(height, theme.Scaled(minPopupHeight)) && p.anchorAt.Y <= window.Height:
 		height = min(height, above)
 		return fyne.NewPos(x, p.anchorAt.Y-height), fyne.NewSize(width, height)
 	}
