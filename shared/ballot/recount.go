@@ -17,6 +17,7 @@ import (
 const maxRecountBallots = 100_000
 
 // Recount verifies a published ballot list and counts the ballots again. The error describes the first problem found.
+// A list whose result was counted by release 0.1.0 is valid too, and gives that result.
 // Recount cannot tell whether the list is authentic; for that, compare the list's digest and key with the values that
 // participants received during the vote.
 func Recount(ballotList protocol.BallotList) (poll.Result, error) {
@@ -46,10 +47,13 @@ func Recount(ballotList protocol.BallotList) (poll.Result, error) {
 		votes.Secret = append(votes.Secret, poll.Ballot{Marks: b.Marks})
 	}
 	r := poll.Tally(p, ballotList.Roll, votes)
-	if same, err := sameJSON(r, ballotList.Result); err != nil || !same {
-		return none, errors.Join(errors.New("recounted result differs from the stated result"), err)
+	for _, result := range []poll.Result{r, r.LegacySecretResult(p)} {
+		same, err := sameJSON(result, ballotList.Result)
+		if err != nil || same {
+			return result, err
+		}
 	}
-	return r, nil
+	return none, errors.New("recounted result differs from the stated result")
 }
 
 // parseBallots parses the ballots, which must be sorted by token.

@@ -110,3 +110,23 @@ func FuzzRecount(f *testing.F) {
 		}
 	})
 }
+
+// Release 0.1.0 failed 2 of 4 against 1, where the Chairman's unknown vote now decides.
+func TestListCountedByRelease010IsValid(t *testing.T) {
+	l, _ := newBallotList(t)
+	if l.Result.Reason != poll.TiedSecret {
+		t.Fatalf("the current reason is %s", l.Result.Reason)
+	}
+
+	l.Result.Verdict = poll.Failed
+	l.Result.Reason = poll.TooFewVotes
+	if r, err := ballot.Recount(l); err != nil || !r.Equal(l.Result) {
+		t.Errorf("%+v, %v", r, err)
+	}
+
+	l.Result.Verdict = poll.Passed
+	l.Result.Reason = poll.ChairmanVotedFor
+	if _, err := ballot.Recount(l); err == nil {
+		t.Error("a verdict that no release gave is accepted")
+	}
+}

@@ -26,7 +26,7 @@ func TestManualTallyAndCorrection(t *testing.T) {
 		return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected && r.CanEnterTally
 	})
 	f, ok := h.secretary.Votes.ManualTally(h.voteRef)
-	if !ok || f.PresentCount != 2 || f.MaxSelectedOptions != 1 || !f.NeedsChairmanVote || f.IsCorrection || f.CurrentTally != nil || len(f.Choices) != 3 {
+	if !ok || f.PresentCount != 2 || f.MaxSelectedOptions != 1 || f.NeedsChairmanVote([]int{2, 0, 0}) || f.IsCorrection || f.CurrentTally != nil || len(f.Choices) != 3 {
 		t.Fatalf("the form is %+v, %t", f, ok)
 	}
 	h.mark(servertest.Delegate, attendance.Absent)

@@ -185,7 +185,7 @@ func TestNamedVoteRevealsNamesAfterClose(t *testing.T) {
 	}
 	h.castBallot(h.chair, 0)
 	h.closeAndAnnounceVote()
-	if r := h.waitForResult(h.chair); len(r.NamedBallots) != 2 || r.Verdict != poll.Failed {
+	if r := h.waitForResult(h.chair); len(r.NamedBallots) != 2 || r.Reason != poll.ChairmanVotedFor {
 		t.Errorf("result %+v", r)
 	}
 }

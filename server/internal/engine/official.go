@@ -166,7 +166,8 @@ func (reg *Registry) NumberOfficial(ctx context.Context, id string, person meeti
 			number.Serial = cmp.Or(number.Serial, current.Number.Serial)
 		}
 		number.Serial = cmp.Or(number.Serial, reg.NextSerial(current.Issuing.Issuer, cmd.Type, year))
-		if _, err := meeting.Decide(actor.state, meeting.Actor{Person: person, IsServer: true, IsClockInDoubt: isInDoubt}, cmd, now); err != nil {
+		sender := meeting.Actor{Person: person, IsServer: true, IsClockInDoubt: isInDoubt, Roster: reg.Roster().State()}
+		if _, err := meeting.Decide(actor.state, sender, cmd, now); err != nil {
 			return err // so that only those who may take a number learn which ones are in use
 		}
 		if _, isKnown := reg.options.LastSerial(current.Issuing.Issuer, cmd.Type, year); !isKnown && number.Serial != current.Number.Serial {

@@ -269,7 +269,7 @@ func TestSecretVoteIsCounted(t *testing.T) {
 		time.Sleep(30 * time.Second) // one ballot never comes
 		synctest.Wait()
 		s := fx.voteView("head")
-		if s.Voting.State != meeting.Tallied || s.Result.Cast != 2 || s.Result.NotVoted != 1 || s.Result.Reason != poll.TiedSecret {
+		if s.Voting.State != meeting.Tallied || s.Result.Cast != 2 || s.Result.NotVoted != 1 || s.Result.Reason != poll.TooFewVotes {
 			t.Fatalf("%s %+v", s.Voting.State, s.Result)
 		}
 		if want := poll.BallotListDigest("m1/i1/v1", []poll.ListedBallot{listedBallot(3, 1), listedBallot(7, 0)}); s.Digest != want {

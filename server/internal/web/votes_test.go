@@ -211,7 +211,7 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 		t.Fatalf("list: %d", status)
 	}
 	result, err := ballot.Recount(list)
-	if err != nil || result.Cast != 2 || result.Reason != poll.TiedSecret {
+	if err != nil || result.Cast != 2 || result.Reason != poll.TooFewVotes {
 		t.Errorf("%+v, %v", result, err)
 	}
 	v := h.voteState("v1")

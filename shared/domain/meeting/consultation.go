@@ -167,15 +167,21 @@ func ConsultationVerdict(r poll.Result) poll.Phrase {
 	phrase := func(key string, args ...any) poll.Phrase { return poll.Phrase{Key: key, Args: args} }
 	figures := phrase("consultation.figures.sides", r.For, r.Against)
 	isDecidedByMajority := r.Needed > 0 && (r.Verdict == poll.Passed || r.Verdict == poll.Failed && r.For < r.Needed)
+
+	tie := phrase("consultation.tie.level", r.For)
+	if r.For != r.Against {
+		tie = phrase("consultation.tie.half", r.For, r.Base)
+	}
+
 	switch {
 	case r.Reason == poll.NoQuorum:
 		figures = phrase("consultation.figures.too_few", r.Present, r.Members, r.Quorum)
 	case r.Reason == poll.ChairmanVotedFor:
-		figures = phrase("consultation.figures.chairman_for", r.For)
+		figures = phrase("consultation.figures.chairman_for", tie)
 	case r.Reason == poll.ChairmanVotedAgainst:
-		figures = phrase("consultation.figures.chairman_against", r.For)
+		figures = phrase("consultation.figures.chairman_against", tie)
 	case r.Reason == poll.TiedChairmanAbsent || r.Reason == poll.TiedChairmanDidNotVote || r.Reason == poll.TiedChairmanNeutral:
-		figures = phrase("consultation.figures.chairman_neither", r.For)
+		figures = phrase("consultation.figures.chairman_neither", tie)
 	case isDecidedByMajority && r.Rule.Base == poll.OfMembers:
 		figures = phrase("consultation.figures.of_members", r.For, r.Base, r.Needed)
 	case isDecidedByMajority:

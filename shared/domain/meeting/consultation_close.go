@@ -110,14 +110,13 @@ func (d *decision) closeConsultation(cause CloseCause) {
 	d.emit("", MeetingClosed{})
 }
 
-// tallyWrittenOpinions counts one question. A majority of all members needs no quorum. An outcome that fewer members
-// can decide (a majority of those present or of the ballots, or a tie that the Chairman breaks) does, and the members
-// who answered or silently consented count as present.
+// tallyWrittenOpinions counts one question. A share of all members needs no quorum. A share of those present or of the
+// ballots does, and the members who answered or silently consented count as present.
 func tallyWrittenOpinions(v Voting, votes poll.Votes) poll.Result {
-	r := poll.Tally(v.Plan.Poll, v.Roll, votes)
-	if r.Rule.Base == poll.OfMembers && !r.NeedsConfirmation && r.Reason != poll.NoQuorum {
-		return r
+	if v.Plan.Poll.Rule.Base == poll.OfMembers {
+		return poll.Tally(v.Plan.Poll, v.Roll, votes)
 	}
+
 	v.Roll.Absent = slices.DeleteFunc(v.Roll.Seats(), func(who PersonID) bool {
 		return v.Voted.Has(who) || containsSorted(votes.SilentConsent, who)
 	})

@@ -195,9 +195,9 @@ func TestFewAnswersDecideNothing(t *testing.T) { // [Y4]
 		verdict poll.Verdict
 		figures string
 	}{
-		{poll.Rule{}, []int{agree, disagree}, poll.Undecided, "too_few"},
-		{poll.Rule{}, []int{agree, disagree, agree, disagree}, poll.Passed, "chairman_for"},
-		{poll.Rule{}, []int{otherOpinion, agree, disagree, otherOpinion}, poll.Undecided, "chairman_neither"},
+		{poll.Rule{}, []int{agree, disagree}, poll.Failed, "of_members"},
+		{poll.Rule{}, []int{agree, disagree, agree, disagree}, poll.Failed, "of_members"},
+		{poll.Rule{}, []int{otherOpinion, agree, disagree, otherOpinion}, poll.Failed, "of_members"},
 		{poll.Rule{}, []int{agree, agree}, poll.Failed, "of_members"},
 		{poll.Rule{}, nil, poll.Failed, "of_members"},
 		{ofPresent, []int{agree}, poll.Undecided, "too_few"},

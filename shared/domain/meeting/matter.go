@@ -90,8 +90,11 @@ type Matter struct {
 	Seats   int
 }
 
-// NeedsResolution reports whether the body has decided something that a resolution states.
+// NeedsResolution reports whether a body has decided something that a resolution states.
 func (m Matter) NeedsResolution() bool {
+	if slices.ContainsFunc(m.Deciding, func(v Voting) bool { return v.Plan.DecidesWithoutBody() }) {
+		return false
+	}
 	return m.Kind != Procedural && m.Kind != Approval && (m.IsSettled() || len(m.Winners) > 0)
 }
 

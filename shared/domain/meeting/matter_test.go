@@ -55,6 +55,13 @@ type matterScript struct {
 	t *testing.T
 }
 
+// newMatterScript returns an open meeting of the Committee, whose members are not recorded.
+func newMatterScript(t *testing.T) matterScript {
+	w := newOpenMeeting(t)
+	w.state.Body = official.CommitteeBody
+	return matterScript{w, t}
+}
+
 func (s matterScript) accept(commands ...meeting.Command) {
 	s.t.Helper()
 	for _, c := range commands {
@@ -79,7 +86,7 @@ func (s matterScript) hold(id meeting.VoteID, counts ...int) meeting.Matter {
 }
 
 func TestKindIsRecordedAndFitsThePoll(t *testing.T) { // [Q18]
-	s := matterScript{newOpenMeeting(t), t}
+	s := newMatterScript(t)
 	if m := s.hold(liveResultsVoteID, 3, 0, 0); m.Kind != meeting.Procedural || m.Verdict != poll.Passed || m.NeedsResolution() {
 		t.Errorf("a plan without a kind gives %+v", m)
 	}
@@ -92,7 +99,7 @@ func TestKindIsRecordedAndFitsThePoll(t *testing.T) { // [Q18]
 }
 
 func TestElectionKeepsItsWinnersOverRounds(t *testing.T) { // [Q19] [Q20]
-	s := matterScript{newOpenMeeting(t), t}
+	s := newMatterScript(t)
 	tellers := func(who meeting.PersonID) meeting.Command {
 		return meeting.AppointTellers{Item: "alpha", Vote: "r1", People: []meeting.PersonID{who}}
 	}
@@ -131,7 +138,7 @@ func TestElectionKeepsItsWinnersOverRounds(t *testing.T) { // [Q19] [Q20]
 }
 
 func TestDraftIsAdoptedInTheVersionVotedOn(t *testing.T) { // [Q21]
-	s := matterScript{newOpenMeeting(t), t}
+	s := newMatterScript(t)
 	adoption := draftPlan(meeting.Adoption)
 	adoption.Question, adoption.About.Version, adoption.About.Page = "Thông qua kế hoạch đầu tư công", 1, 2
 	s.accept(meeting.RetitleDocument{Item: "alpha", Document: "annex", Title: "Dự thảo nghị quyết"})
@@ -173,7 +180,7 @@ func TestDraftIsAdoptedInTheVersionVotedOn(t *testing.T) { // [Q21]
 }
 
 func TestResolutionMayBearTheDayOfItsVote(t *testing.T) {
-	s := matterScript{newOpenMeeting(t), t}
+	s := newMatterScript(t)
 	s.accept(prepareOnAlpha("adopt", draftPlan(meeting.Adoption)))
 	s.hold("adopt", 3, 0, 0)
 	s.mustDo(t, chair, meeting.Close{})
@@ -198,7 +205,7 @@ func TestResolutionMayBearTheDayOfItsVote(t *testing.T) {
 
 func TestRoomSeesTheVersionThatItVotesOn(t *testing.T) {
 	for _, begin := range []meeting.Command{meeting.PoseVote{Item: "alpha", Vote: "adopt"}, meeting.OpenVote{Item: "alpha", Vote: "adopt"}} {
-		s := matterScript{newOpenMeeting(t), t}
+		s := newMatterScript(t)
 		s.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: chair})
 		s.mustDo(t, chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "annex", Version: 1, Page: 1}})
 		s.accept(prepareOnAlpha("adopt", draftPlan(meeting.Adoption)), replaceAnnex("c"), begin)
@@ -209,7 +216,7 @@ func TestRoomSeesTheVersionThatItVotesOn(t *testing.T) {
 }
 
 func TestItemStartsAgainWithTheLatestVersion(t *testing.T) {
-	s := matterScript{newOpenMeeting(t), t}
+	s := newMatterScript(t)
 	s.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: chair})
 	s.mustDo(t, chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "annex", Version: 1, Page: 1}})
 	s.accept(replaceAnnex("c"))
@@ -222,7 +229,7 @@ func TestItemStartsAgainWithTheLatestVersion(t *testing.T) {
 
 func TestApprovalNeedsNoResolution(t *testing.T) { // [Q18]
 	for kind, want := range map[meeting.VoteKind]bool{meeting.Approval: false, meeting.Adoption: true} {
-		s := matterScript{newOpenMeeting(t), t}
+		s := newMatterScript(t)
 		s.accept(prepareOnAlpha("v", draftPlan(kind)))
 		if m := s.hold("v", 3, 0, 0); !m.IsSettled() || m.NeedsResolution() != want {
 			t.Errorf("%s: %+v", kind, m)
@@ -231,7 +238,7 @@ func TestApprovalNeedsNoResolution(t *testing.T) { // [Q18]
 }
 
 func TestInvalidPaperBallotsHaveNoMarks(t *testing.T) { // [Q12]
-	s := matterScript{newOpenMeeting(t), t}
+	s := newMatterScript(t)
 	p := electionPlan(1, "AB")
 	p.Poll.Rule.Base = poll.OfBallotsCast
 	count := func(invalid int, counts ...int) meeting.Command {
@@ -246,7 +253,7 @@ func TestInvalidPaperBallotsHaveNoMarks(t *testing.T) { // [Q12]
 }
 
 func TestBallotsIssuedLieBetweenThoseCastAndThePeoplePresent(t *testing.T) { // [Q12]
-	s := matterScript{newOpenMeeting(t), t}
+	s := newMatterScript(t)
 	enter := func(issued int) meeting.Command {
 		return meeting.EnterManualTally{Item: "alpha", Vote: "v", Tally: poll.ManualTally{Counts: []int{2, 0}, Cast: 2, Issued: issued, Chairman: -1}}
 	}
@@ -260,7 +267,7 @@ func TestBallotsIssuedLieBetweenThoseCastAndThePeoplePresent(t *testing.T) { // 
 
 func TestAmendmentTakesBackTheDisplayedAdoption(t *testing.T) { // [Q21]
 	for _, cmd := range []meeting.Command{meeting.PoseVote{Item: "alpha", Vote: "amend"}, meeting.OpenVote{Item: "alpha", Vote: "amend"}} {
-		s := matterScript{newOpenMeeting(t), t}
+		s := newMatterScript(t)
 		s.accept(prepareOnAlpha("adopt", draftPlan(meeting.Adoption)), meeting.PoseVote{Item: "alpha", Vote: "adopt"})
 		s.accept(prepareOnAlpha("amend", draftPlan(meeting.Amendment)), cmd)
 		if v, _ := s.state.Contents["alpha"].FindVote("adopt"); v.State != meeting.Prepared {

@@ -67,6 +67,33 @@ func (s State) NextOfficialStep(who PersonID, ref OfficialRef, now time.Time) of
 	return doc.NextStep(viewer, now)
 }
 
+// VotesStatedIn returns, by item, the announced votes whose outcome stands and that a document states.
+func (s State) VotesStatedIn(ref OfficialRef) map[ItemID][]Voting {
+	items := s.ItemsConcludedIn(ref)
+	ownItem, ownID, isAboutVote := ref.Vote()
+	if isAboutVote {
+		items = []ItemID{ownItem}
+	} else if ref.Type == official.OpinionSummary {
+		items = []ItemID{ConsultationItem}
+	}
+
+	out := map[ItemID][]Voting{}
+	for _, item := range items {
+		for _, m := range s.Contents[item].Matters() {
+			for _, v := range slices.Concat(m.Amendments, m.Deciding) {
+				switch {
+				case ref.Type == official.Resolution && m.ID != ownID:
+				case ref.Type == official.VoteProtocol && v.ID != ownID:
+				case ref.Type == official.Notice && m.Kind == Procedural:
+				default:
+					out[item] = append(out[item], v)
+				}
+			}
+		}
+	}
+	return out
+}
+
 // ItemsConcludedIn lists, in agenda order, the items whose conclusions a document prints if they have one.
 func (s State) ItemsConcludedIn(ref OfficialRef) (out []ItemID) {
 	if ref.Type != official.Minutes && ref.Type != official.Notice || ref.Key != "" {
@@ -175,6 +202,15 @@ func (d *decision) decideOfficialCommand(c officialCommand) error {
 	}
 	if o.version.Version == 0 {
 		return newRefusal(NotFound, "version")
+	}
+
+	switch c.(type) {
+	case ApproveOfficial, SignOfficial, NumberOfficial, AttachOfficialScan, IssueOfficial:
+		// Release 0.1.0 accepted any issuer at the submission.
+		isOnItsWay := o.version.State == official.Submitted || o.version.State == official.Approved
+		if err := o.checkIssuer(o.version.Issuing.Issuer); err != nil && isOnItsWay {
+			return err
+		}
 	}
 	return c.decide(o)
 }

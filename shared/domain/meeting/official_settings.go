@@ -96,17 +96,43 @@ func (o officialDecision) checkTextChoice(s official.Settings) error {
 func (o officialDecision) checkIssuing(i org.Issuing) (org.Issuing, error) {
 	room := o.actor.Roster
 	i, err := i.Normalize()
+	issuerErr := o.checkIssuer(i.Issuer)
 	switch {
+	case issuerErr != nil && i.Issuer == "" && o.state.BodyOfResolution(o.ref, room) == "": // there is none to choose
+		return i, issuerErr
 	case err != nil:
 		return i, newRefusal(Invalid, "issuing")
 	case !room.Org.Units[i.Issuer].IsIssuer(), o.ref.Type.IsNumbered() && i.Symbol == "":
 		return i, newRefusal(NotFound, "issuer")
+	case issuerErr != nil:
+		return i, issuerErr
 	case i.Signer != "" && (room.People[i.Signer].Kind != roster.KindPerson || !o.state.isInAudience(i.Signer, o.ref)):
 		return i, newRefusal(NotFound, "signer")
 	case room.Org.CheckIssuing(i) != nil, slices.ContainsFunc(i.People(), func(who PersonID) bool { return room.People[who].ID == "" }):
 		return i, newRefusal(NotFound, "recipients")
 	}
 	return i, nil
+}
+
+// ResolutionIssuer returns the only unit that may issue a resolution, which is that of the body that voted (SPEC [O20]). It
+// returns "" if no body voted, or if that body has no unit of its own.
+func (s State) ResolutionIssuer(ref OfficialRef, room roster.State) org.UnitID {
+	return room.Org.IssuerOfBody(s.BodyOfResolution(ref, room), org.DocumentKind(official.Resolution))
+}
+
+// checkIssuer refuses a resolution in the name of anybody but the body that voted.
+func (o officialDecision) checkIssuer(issuer org.UnitID) error {
+	if o.ref.Type != official.Resolution {
+		return nil
+	}
+
+	switch own := o.state.ResolutionIssuer(o.ref, o.actor.Roster); {
+	case own == "":
+		return newRefusal(NoIssuingBody, "issuer")
+	case own != issuer:
+		return newRefusal(IssuerOfOtherBody, "issuer")
+	}
+	return nil
 }
 
 // isInAudience reports whether a person may sign or receive the document.
@@ -127,17 +153,26 @@ func (c RemoveOfficial) decide(o officialDecision) error {
 }
 
 // OfficialIssuing returns who issues, signs and receives a document on a day: as its approved file prints, or else as the
-// secretary has chosen, or else the body's default. A default has no signer once that person has left office, and a meeting
-// without a body has none for a resolution. A document about a restricted item goes only to the item's audience.
+// secretary has chosen, or else the body's default. A default has no signer once that person has left office. A resolution has
+// no issuer but ResolutionIssuer. A document about a restricted item goes only to the item's audience.
 func (s State) OfficialIssuing(ref OfficialRef, room roster.State, day org.Date) org.Issuing {
 	doc := s.OfficialDocument(ref)
 	if v := doc.Latest(); v.IsFrozen() {
 		return v.Issuing
 	}
+
 	out := doc.Settings.Issuing
-	if out.Issuer == "" && (s.Body != "" || ref.Type != official.Resolution) {
-		out, _ = room.Org.DefaultIssuing(s.Body, org.DocumentKind(ref.Type))
-		if room.RemovedPersonIDs[out.Signer] || room.Org.HasLeftOffice(out, s.Body, day) {
+	body := s.Body
+	if ref.Type == official.Resolution {
+		body = s.BodyOfResolution(ref, room)
+		if out.Issuer != s.ResolutionIssuer(ref, room) {
+			out = org.Issuing{}
+		}
+	}
+
+	if out.Issuer == "" && (body != "" || ref.Type != official.Resolution) {
+		out, _ = room.Org.DefaultIssuing(body, org.DocumentKind(ref.Type))
+		if room.RemovedPersonIDs[out.Signer] || room.Org.HasLeftOffice(out, body, day) {
 			out.Signer, out.Capacity = "", nil
 		}
 	}

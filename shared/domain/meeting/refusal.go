@@ -50,6 +50,12 @@ const (
 	DuplicateCandidate Code = "duplicate_candidate" // two options cannot be told apart
 )
 
+// Refusal codes of a resolution.
+const (
+	NoIssuingBody     Code = "no_issuing_body"      // no body voted, or the body has no unit that issues in its name
+	IssuerOfOtherBody Code = "issuer_of_other_body" // the issuer is not that of the body that voted
+)
+
 // Refusal codes of the library.
 const (
 	QuotaExceeded  Code = "quota_exceeded"   // the file does not fit on the shelf

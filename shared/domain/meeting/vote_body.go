@@ -10,10 +10,10 @@ import (
 
 // checkVoteFitsBody refuses a vote whose result would not be a decision of the meeting's body.
 func (d *decision) checkVoteFitsBody(item ItemID, p VotePlan) error {
-	s, room, rule := d.state, d.actor.Roster, roster.RuleID(p.Poll.Rule.Set)
+	s, room := d.state, d.actor.Roster
 	switch day := max(s.Day(d.now), org.DateOf(d.now)); {
 	case s.Body == "":
-	case room.VotingRules[rule].ID != "" && room.RulesFor(s.Body)[rule].ID == "":
+	case isRuleOfOtherBody(p.Poll.Rule, room, s.Body):
 		return newRefusal(RuleOfOtherBody, "rule")
 	case p.Kind != Procedural && s.contradictsMembership(s.voteBase(item, p), room, day):
 		return newRefusal(RollDiffersFromBody, "members")
@@ -47,7 +47,62 @@ func (s State) hasVote(match func(Voting) bool) bool {
 	return slices.ContainsFunc(s.Agenda, func(id ItemID) bool { return slices.ContainsFunc(s.Contents[id].Votes, match) })
 }
 
-// isBodyFixed reports whether the body has met or voted.
+// isBodyFixed reports whether the body has met or voted. A meeting without a body can still get one until it decides something.
 func (s State) isBodyFixed() bool {
-	return len(s.Sittings) > 0 || s.hasVote(func(v Voting) bool { return v.isUnfinished() || v.WasAnnounced() })
+	isHeld := func(v Voting) bool { return v.isUnfinished() || v.WasAnnounced() }
+	if s.Body == "" && s.Purpose == ForMeeting {
+		return s.hasVote(func(v Voting) bool { return isHeld(v) && v.Plan.Kind != Procedural })
+	}
+	return len(s.Sittings) > 0 || s.hasVote(isHeld)
+}
+
+// DecidesWithoutBody reports whether the vote is meant as a decision, although no standing body takes it. Apply
+// Voting.WithCurrentRule first.
+func (p VotePlan) DecidesWithoutBody() bool { return p.Poll.Rule.WithoutBody && p.Kind != Procedural }
+
+// BodyOfResolution returns the body whose vote a resolution states, or "" if no body voted (SPEC [O20]). That is the meeting's
+// body. Release 0.1.0 did not warn of a missing one, so for its votes a body also counts that had exactly these members and
+// this rule.
+func (s State) BodyOfResolution(ref OfficialRef, room roster.State) org.BodyID {
+	if s.Body != "" {
+		return s.Body
+	}
+
+	item, id, _ := ref.Vote()
+	vote, _ := s.Contents[item].FindVote(id)
+	deciding := s.Contents[item].MatterOf(vote).Deciding
+	var matches []org.BodyID
+	for _, body := range room.Org.SortedBodies() {
+		differs := func(v Voting) bool { return !v.wasHeldAsBy(body.ID, room) }
+		if len(deciding) > 0 && !slices.ContainsFunc(deciding, differs) {
+			matches = append(matches, body.ID)
+		}
+	}
+
+	if len(matches) != 1 {
+		return ""
+	}
+	return matches[0]
+}
+
+// wasHeldAsBy reports whether an announced vote had the seats and the rule that it would have had in a meeting of the body.
+func (v Voting) wasHeldAsBy(body org.BodyID, room roster.State) bool {
+	var members []PersonID
+	for _, m := range room.Org.MembersOn(body, org.DateOf(v.Opened)) {
+		members = append(members, m.Person)
+	}
+
+	seats := v.Roll.Seats()
+	for _, r := range v.Roll.Recused {
+		seats = append(seats, r.Person)
+	}
+
+	rule := v.Plan.Poll.Rule
+	return !rule.WithoutBody && slices.Equal(sortedPeople(seats), sortedPeople(members)) &&
+		!isRuleOfOtherBody(rule, room, body) && v.withRuleOfBody(room, body).Plan.Poll.Rule.Equal(rule)
+}
+
+func isRuleOfOtherBody(rule poll.Rule, room roster.State, body org.BodyID) bool {
+	id := roster.RuleID(rule.Set)
+	return room.VotingRules[id].ID != "" && room.RulesFor(body)[id].ID == ""
 }

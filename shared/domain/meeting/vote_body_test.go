@@ -64,6 +64,7 @@ func TestBodyIsFixedByAVoteOrASitting(t *testing.T) { // [U5]
 		secretary: meeting.OpenVote{Item: "alpha", Vote: advanceVoteID}, chair: meeting.OpenSitting{},
 	} {
 		w := newDraftMeeting(t)
+		w.state.Body = "council"
 		w.mustDo(t, secretary, meeting.Publish{})
 		w.mustDo(t, who, begin)
 		wantRefusal(t, w, secretary, meeting.Describe{Description: meeting.Description{Title: "Họp", Body: "board"}}, meeting.BadState)
@@ -102,7 +103,9 @@ func TestChairmanCannotReplaceAQualifiedMajority(t *testing.T) { // [Q16]
 
 func TestTwoWrittenAnswersMakeNoQuorum(t *testing.T) { // [Q2]
 	w := newBodyOfSeven(t, 7)
-	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: advanceVoteID})
+	plan := w.voteByID(advanceVoteID).Plan
+	plan.Poll.Rule.Base = poll.OfBallotsCast
+	w.openWithPlan(t, advanceVoteID, plan)
 	if r := w.castAndAnnounce(t, advanceVoteID, 0, 1); r.Reason != poll.NoQuorum || r.Present != 2 || r.NotVoted != 5 {
 		t.Errorf("%+v", r)
 	}

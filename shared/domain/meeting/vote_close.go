@@ -155,7 +155,7 @@ func (d *decision) announceVote(c AnnounceVote) error {
 		return newRefusal(ChangedSinceRead, "recounts")
 	}
 	sealed := d.state.Sealed[c.Item].Votes[c.Vote]
-	e := VoteAnnounced{Vote: c.Vote, Result: sealed.Result, Digest: sealed.Digest}
+	e := VoteAnnounced{Vote: c.Vote, Result: sealed.Preview(v).Result, Digest: sealed.Digest}
 	if v.Plan.Poll.Mode == poll.NamesShownAfterResult {
 		e.Choices = sealed.Choices.Map()
 	}

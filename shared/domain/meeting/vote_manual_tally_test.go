@@ -12,6 +12,9 @@ import (
 
 func TestShowOfHands(t *testing.T) {
 	w := newOpenMeeting(t)
+	plan := w.voteByID(liveResultsVoteID).Plan
+	plan.Poll.Rule.Base = poll.OfPresent // so that one of two is a tie
+	w.mustDo(t, secretary, prepareOnAlpha(liveResultsVoteID, plan))
 	enter := func(f poll.ManualTally) error {
 		_, err := w.do(secretary, meeting.EnterManualTally{Item: "alpha", Vote: liveResultsVoteID, Tally: f})
 		return err

@@ -126,6 +126,7 @@ func (d *decision) normalizeVotePlan(item ItemID, p VotePlan) (VotePlan, error) 
 		return p, err
 	}
 	p.Named = sortedPeople(p.Named)
+	p.Poll.Rule.WithoutBody = lacksBody(p.Poll.Rule, d.actor.Roster, d.state.Body)
 	p.KeepDefaultRule = p.Poll.Rule.Set == poll.RuleSetCommittee && len(d.actor.Roster.RulesFor(d.state.Body)) > 0
 	if p.Seconds < 0 || p.Seconds > int(MaxVoteDuration.Seconds()) || !isPlausibleTime(p.Until) || p.Seconds > 0 && !p.Until.IsZero() {
 		return p, newRefusal(Invalid, "seconds")

@@ -9,15 +9,27 @@ import (
 // WithCurrentRule returns the vote with the rule that applies to it under a body's current rules. A vote that has been
 // opened keeps its rule. Before that, an amended rule replaces its earlier version, and a rule that the body entered after
 // the vote was prepared replaces the unconfirmed default. A built-in rule takes the effect of a recusal from the body,
-// and for a decision also the quorum, if it has none.
+// and for a decision also the quorum, if it has none. If the office has bodies and body is "", the rule is marked WithoutBody.
 func (v Voting) WithCurrentRule(room roster.State, body org.BodyID) Voting {
 	if !v.isUnopened() {
 		return v
 	}
+
+	v = v.withRuleOfBody(room, body)
+	v.Plan.Poll.Rule.WithoutBody = lacksBody(v.Plan.Poll.Rule, room, body)
+	return v
+}
+
+// lacksBody returns the value of poll.Rule.WithoutBody. A straw poll claims no authority anyway.
+func lacksBody(rule poll.Rule, room roster.State, body org.BodyID) bool {
+	return body == "" && room.Org.HasBodies() && rule.Set != poll.RuleSetStrawPoll
+}
+
+func (v Voting) withRuleOfBody(room roster.State, body org.BodyID) Voting {
 	p, rules := &v.Plan.Poll, room.RulesFor(body)
 	own := rules[roster.RuleID(p.Rule.Set)]
 	if p.Rule.Version == 0 {
-		if own = replacementForDefaultRule(rules); own.ID != "" {
+		if own = UsualRule(rules); own.ID != "" {
 			p.Rule.RecusedLeaveBase = own.RecusedLeaveBase
 		}
 		if body != "" && v.Plan.Kind != Procedural && p.Rule.Quorum == (poll.RequiredFraction{}) {
@@ -36,9 +48,9 @@ func (v Voting) WithCurrentRule(room roster.State, body org.BodyID) Voting {
 	return v
 }
 
-// replacementForDefaultRule returns the committee's only rule. Among several, it returns the newest that requires the
+// UsualRule returns the rule that replaces the default: a body's only rule or, among several, the newest that requires the
 // same majority as the default, because the others are meant for special matters. The result may be zero.
-func replacementForDefaultRule(rules map[roster.RuleID]roster.Rule) (best roster.Rule) {
+func UsualRule(rules map[roster.RuleID]roster.Rule) (best roster.Rule) {
 	defaultRule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	for _, r := range rules {
 		own := poll.RuleFromRoster(r)

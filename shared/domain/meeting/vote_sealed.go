@@ -77,7 +77,8 @@ func (s SealedVote) Preview(v Voting) Voting {
 	if v.State != Tallied {
 		return v
 	}
-	v.Result, v.Digest = s.Result, s.Digest
+	v.Result = s.Result.WithoutPassBelowHalf()
+	v.Digest = s.Digest
 	if v.Plan.InAdvance && v.Plan.Poll.Mode == poll.NamesShownAfterResult {
 		v.Choices = s.Choices
 	}

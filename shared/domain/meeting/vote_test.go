@@ -66,7 +66,7 @@ func TestOpenVoteFromQuestionToResult(t *testing.T) {
 	if v := w.voteByID(liveResultsVoteID); v.State != meeting.Tallied || v.Result.Verdict != "" {
 		t.Fatalf("%s, and the room knows %+v", v.State, v.Result)
 	}
-	if r := w.state.Sealed["alpha"].Votes[liveResultsVoteID].Result; r.Verdict != poll.Passed || r.Reason != poll.ChairmanVotedFor || r.NotVoted != 1 {
+	if r := w.state.Sealed["alpha"].Votes[liveResultsVoteID].Result; r.Verdict != poll.Failed || r.Reason != poll.TooFewVotes || r.NotVoted != 1 {
 		t.Errorf("%+v", r)
 	}
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID})
@@ -178,7 +178,7 @@ func TestSecretVote(t *testing.T) {
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: secretVoteID})
 	v := w.voteByID(secretVoteID)
 	sorted := []poll.ListedBallot{list[1], list[0]}
-	if v.Result.Reason != poll.TiedSecret || v.Result.Cast != 2 || v.Digest != poll.BallotListDigest("m/alpha/secret", sorted) {
+	if v.Result.Reason != poll.TooFewVotes || v.Result.Cast != 2 || v.Digest != poll.BallotListDigest("m/alpha/secret", sorted) {
 		t.Errorf("%+v", v)
 	}
 	w.mustDo(t, chair, meeting.RepeatVote{Item: "alpha", Vote: secretVoteID, NewID: "openly", Openly: true})

@@ -1,6 +1,7 @@
 package org
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -114,6 +115,37 @@ func (s State) DefaultIssuing(body BodyID, kind DocumentKind) (out Issuing, ok b
 	return out, ok
 }
 
+// HasBodies reports whether the office has a body that is not dissolved.
+func (s State) HasBodies() bool {
+	for _, b := range s.Bodies {
+		if !b.Dissolved {
+			return true
+		}
+	}
+	return false
+}
+
+// IssuerOfBody returns the unit under whose letterhead a body issues a kind of document in its own name: that of its default,
+// or else its own unit. It returns "" for an unknown body, and if that unit stands for another body, as the Committee's does
+// for a steering group that it hosts.
+func (s State) IssuerOfBody(id BodyID, kind DocumentKind) UnitID {
+	body := s.Bodies[id]
+	issuer := cmp.Or(body.Documents[kind].Issuer, body.Unit)
+	if body.headsItsUnit() && issuer == body.Unit {
+		return issuer
+	}
+
+	for _, other := range s.Bodies {
+		if other.headsItsUnit() && other.Unit == issuer && !other.Dissolved {
+			return ""
+		}
+	}
+	return issuer
+}
+
+// headsItsUnit is true for the Committee and for a Council. Other bodies, such as a steering group, only belong to their unit.
+func (b Body) headsItsUnit() bool { return b.IsCouncil || b.IssuesForOtherMeetings }
+
 // HasLeftOffice reports whether a default's signer no longer holds, on a day, the office for which they were chosen: all
 // their positions have ended, or they were the body's Chairman and are now neither that nor a Vice Chairman, or
 // they have lost the title under which they sign.
@@ -155,10 +187,9 @@ func (s State) AccountsOf(r Recipient, day Date) []PersonID {
 	return filter(append(out, s.chairmenOfUnit(r.Unit, day)...), func(id PersonID) bool { return id != "" })
 }
 
-// chairmenOfUnit leaves out bodies such as a steering group, which belong to a unit but do not head it.
 func (s State) chairmenOfUnit(unit UnitID, day Date) (out []PersonID) {
 	for _, b := range s.SortedBodies() {
-		if unit == "" || b.Unit != unit || b.Dissolved || !b.IsCouncil && !b.IssuesForOtherMeetings {
+		if unit == "" || b.Unit != unit || b.Dissolved || !b.headsItsUnit() {
 			continue
 		}
 		for _, m := range s.MembersOn(b.ID, day) {

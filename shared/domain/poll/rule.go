@@ -44,7 +44,7 @@ func (s RequiredFraction) valid() bool {
 	return s.isZero() || s.Num > 0 && s.Den > 0 && s.Num <= s.Den && s.Den <= maxShareDenominator && (!s.More || s.Num < s.Den)
 }
 
-// TieRule determines the outcome of a vote when the numbers of votes for and against are equal.
+// TieRule determines the outcome of a tie; see Result.IsTie.
 type TieRule string
 
 // Tie-break rules.
@@ -74,6 +74,9 @@ type Rule struct {
 	Confirmed bool   `json:"confirmed,omitempty"`
 	// Version is the 1-based version number of a committee's custom rule.
 	Version int `json:"version,omitempty"`
+	// WithoutBody is true if the voters are not a standing body of the office. Their result is no decision of such a body,
+	// and documents cite no Source for it.
+	WithoutBody bool `json:"without_body,omitempty"`
 
 	// Need is the fraction of Base that is required to pass. If neither Need nor Plurality is set, the vote is
 	// non-binding, like an opinion poll.
@@ -102,6 +105,7 @@ type Rule struct {
 func (r Rule) Equal(q Rule) bool {
 	return r.Set == q.Set && r.Source == q.Source && r.Date == q.Date && r.Confirmed == q.Confirmed && r.Version == q.Version && r.StandIns == q.StandIns && r.Base == q.Base &&
 		r.Need == q.Need && r.Plurality == q.Plurality && r.Seats == q.Seats && r.Quorum == q.Quorum && r.Tie == q.Tie &&
+		r.WithoutBody == q.WithoutBody &&
 		r.RecusedLeaveBase == q.RecusedLeaveBase && r.SilenceIsConsent == q.SilenceIsConsent && slices.Equal(r.Thresholds, q.Thresholds)
 }
 
@@ -216,6 +220,8 @@ const (
 	AnswerSetCouncil = "council" // agree / disagree / blank (đồng ý / không đồng ý / phiếu trắng)
 )
 
+const blankAnswerKey = "blank"
+
 // StandardAnswers returns the options of a standard answer set, or nil for an unknown name. If allowRemarks is false,
 // no option asks the voter for a comment.
 func StandardAnswers(set string, allowRemarks bool) []Option {
@@ -226,7 +232,7 @@ func StandardAnswers(set string, allowRemarks bool) []Option {
 		return []Option{{Key: "agree", Side: For}, {Key: "disagree", Side: Against, Remark: allowRemarks},
 			{Key: "other_opinion", Side: Neutral, Remark: allowRemarks}}
 	case AnswerSetCouncil:
-		return []Option{{Key: "agree", Side: For}, {Key: "disagree", Side: Against}, {Key: "blank", Side: Neutral}}
+		return []Option{{Key: "agree", Side: For}, {Key: "disagree", Side: Against}, {Key: blankAnswerKey, Side: Neutral}}
 	}
 	return nil
 }

@@ -32,6 +32,9 @@ type ManualTally struct {
 	Issued int `json:"issued,omitempty"`
 	// Invalid is how many of the ballots cast are spoilt.
 	Invalid int `json:"invalid,omitempty"`
+	// Blank is how many of the paper ballots cast have no mark. Tally raises it to the number that the counts imply, so it
+	// is needed only if a ballot can have several marks.
+	Blank int `json:"blank,omitempty"`
 	// Chairman is the option that the Chairman voted for, needed to break a tie, or -1 if unknown.
 	Chairman int `json:"chairman"`
 }
@@ -42,7 +45,11 @@ func (f ManualTally) Check(p Poll, roll VoterRoll) (invalidField string) {
 	if field := f.checkBallots(roll.CountVotersPresent()); field != "" {
 		return field
 	}
-	f.Cast -= f.Invalid // only valid ballots have marks
+	if f.Blank < 0 || f.Blank > f.Cast-f.Invalid || f.Blank > 0 && p.Mode != Secret {
+		return "blank"
+	}
+
+	f.Cast -= f.Invalid + f.Blank // only valid ballots have marks
 	if p.Method == Grade {
 		return f.checkGrades(p)
 	}
@@ -62,6 +69,16 @@ func (f ManualTally) Check(p Poll, roll VoterRoll) (invalidField string) {
 		return "chairman"
 	}
 	return ""
+}
+
+// BlankBallots returns Blank, or the number of ballots that are left if each mark is on another ballot, whichever is greater.
+// The second is exact if a ballot has at most one mark.
+func (f ManualTally) BlankBallots() int {
+	unmarked := f.Cast - f.Invalid
+	for _, n := range slices.Concat(f.Counts, slices.Concat(f.Grades...)) {
+		unmarked -= n
+	}
+	return max(f.Blank, unmarked)
 }
 
 // checkBallots checks the numbers of whole ballots against each other and the number of voters present.
@@ -129,7 +146,7 @@ type VerdictReason string
 const (
 	Majority               VerdictReason = "majority" // enough votes
 	TooFewVotes            VerdictReason = "too_few_votes"
-	Tied                   VerdictReason = "tied"        // as many for as against
+	Tied                   VerdictReason = "tied"        // see Result.IsTie
 	TiedSecret             VerdictReason = "tied_secret" // the Chairman's vote is unknown: repeat the vote openly
 	TiedChairmanAbsent     VerdictReason = "tied_chairman_absent"
 	TiedChairmanDidNotVote VerdictReason = "tied_chairman_did_not_vote"
@@ -170,6 +187,7 @@ type Result struct {
 	Absent         int `json:"absent"`                    // absent voters
 	InvalidBallots int `json:"invalid_ballots,omitempty"` // invalid ballots, which are not counted
 	IssuedBallots  int `json:"issued_ballots,omitempty"`  // see ManualTally.Issued
+	BlankBallots   int `json:"blank_ballots,omitempty"`   // those of Cast that have no mark; release 0.1.0 did not count them
 
 	For     int            `json:"for,omitempty"`
 	Against int            `json:"against,omitempty"`
@@ -197,11 +215,24 @@ func (r Result) Equal(q Result) bool {
 		return a.Count == b.Count && slices.Equal(a.Grades, b.Grades) && a.Reached == b.Reached && a.Won == b.Won && a.Tied == b.Tied && a.Mark == b.Mark
 	})
 	same = same && slices.Equal(r.SilentConsent, q.SilentConsent)
-	numbers := func(r Result) [16]int {
-		return [16]int{r.Members, r.Present, r.Voters, r.NonMembers, r.Cast, r.NotVoted, r.Absent, r.InvalidBallots, r.IssuedBallots,
-			r.For, r.Against, r.Neutral, r.Base, r.Needed, r.Quorum, len(r.Options)}
+	numbers := func(r Result) [17]int {
+		return [17]int{r.Members, r.Present, r.Voters, r.NonMembers, r.Cast, r.NotVoted, r.Absent, r.InvalidBallots, r.IssuedBallots,
+			r.BlankBallots, r.For, r.Against, r.Neutral, r.Base, r.Needed, r.Quorum, len(r.Options)}
 	}
 	return same && r.Rule.Equal(q.Rule) && numbers(r) == numbers(q) && r.Verdict == q.Verdict && r.Reason == q.Reason && r.NeedsConfirmation == q.NeedsConfirmation
+}
+
+// ValidBallots returns the number of ballots that are neither invalid nor blank.
+func (r Result) ValidBallots() int { return r.Cast - r.BlankBallots }
+
+// IsTie reports whether the verdict on a motion follows from the rule for ties. Votes are tied if exactly half of the base is
+// in favour or, under a plurality rule, if as many are in favour as against (SPEC [Q16]).
+func (r Result) IsTie() bool {
+	switch r.Reason {
+	case Tied, TiedSecret, TiedChairmanAbsent, TiedChairmanDidNotVote, TiedChairmanNeutral, ChairmanVotedFor, ChairmanVotedAgainst:
+		return true
+	}
+	return false
 }
 
 // HasSameOutcome reports whether two results have the same verdict and winners, whatever their figures.
@@ -252,14 +283,14 @@ func Tally(p Poll, roll VoterRoll, votes Votes) Result {
 	return r
 }
 
-// requireQuorumOfAnswers withdraws the outcome of a written vote that too few members answered. A majority of all members
+// requireQuorumOfAnswers withdraws the outcome of a written vote that too few members answered. A share of all members
 // needs no quorum. Anonymous ballots are all taken to be members'.
 func (r *Result) requireQuorumOfAnswers(p Poll, roll VoterRoll, votes Votes) {
 	answers := r.Cast + r.InvalidBallots
 	if votes.Manual == nil && p.Mode != Secret {
 		answers = intersectionSize(slices.AppendSeq(slices.Clone(votes.SilentConsent), maps.Keys(votes.Named)), roll.Members)
 	}
-	if answers >= r.Quorum || r.Rule.Base == OfMembers && !r.NeedsConfirmation || r.Reason == TooManyBallots {
+	if answers >= r.Quorum || r.Rule.Base == OfMembers || r.Reason == TooManyBallots {
 		return
 	}
 	r.Present, r.NeedsConfirmation = answers, false
@@ -276,6 +307,9 @@ func (r *Result) addBallot(p Poll, b Ballot) {
 		return
 	}
 	r.Cast++
+	if len(b.Marks) == 0 {
+		r.BlankBallots++
+	}
 	for i, m := range b.Marks {
 		if p.Method == Grade {
 			r.Options[i].Grades[m]++
@@ -295,6 +329,19 @@ func (r *Result) addManualTally(p Poll, tally ManualTally) {
 	for i := range min(len(tally.Grades), len(r.Options)) {
 		copy(r.Options[i].Grades, tally.Grades[i])
 	}
+	if p.Mode != Secret { // a show of hands has no ballots
+		return
+	}
+
+	blank := tally.BlankBallots()
+	at := slices.IndexFunc(p.Options, func(o Option) bool { return o.Key == blankAnswerKey && o.Label == "" })
+	if at < 0 {
+		r.BlankBallots = blank
+		return
+	}
+	// One of the answers is called "blank", and documents must not state two different figures under that name.
+	r.Options[at].Count += blank
+	r.addToSide(p.Options[at].Side, blank)
 }
 
 // addToSide adds n votes to the total of side s: for, against or neutral.
@@ -369,23 +416,24 @@ func (r *Result) decideApproval(p Poll, roll VoterRoll, votes Votes) {
 	} else if r.Rule.Plurality {
 		enough = enough && r.For > r.Against
 	}
+
+	isHalf := 2*r.For == r.Base
+	isLevel := r.For == r.Against && r.For > 0
 	switch {
 	case enough:
 		r.setVerdict(Passed, Majority)
-	case r.For != r.Against || r.For == 0:
-		// With no votes on either side, there is no tie to break.
-		r.setVerdict(Failed, TooFewVotes)
-	case r.Rule.ChairmanBreaksTie():
+	case r.Rule.ChairmanBreaksTie() && (isHalf && r.For > 0 || r.Base == 0 && isLevel):
 		r.breakTieByChairman(p, roll, votes)
-	case r.Rule.Tie == TieFails || !r.Rule.Need.isZero() && !r.Rule.Plurality:
+	case !isLevel || !isHalf && !r.Rule.Plurality:
+		r.setVerdict(Failed, TooFewVotes)
+	case r.Rule.Tie == TieFails || !r.Rule.Plurality:
 		r.setVerdict(Failed, Tied)
 	default:
 		r.setVerdict(Undecided, Tied)
 	}
 }
 
-// breakTieByChairman lets the Chairman's vote decide a tie. It does so even if the votes for and against together are
-// fewer than half, because the law sets no minimum. The chair must confirm the verdict.
+// breakTieByChairman lets the Chairman's vote decide a tie. The chair must confirm the verdict.
 func (r *Result) breakTieByChairman(p Poll, roll VoterRoll, votes Votes) {
 	b, voted := votes.Named[roll.Chairman]
 	if f := votes.Manual; f != nil && f.Chairman >= 0 {
@@ -463,6 +511,3 @@ func (p Poll) WhyCannotPass(roll VoterRoll) Phrase {
 	}
 	return Phrase{}
 }
-
-// PassedBelowThreshold reports whether a proposal passed with fewer votes than it needed, because the Chairman broke a tie.
-func (r Result) PassedBelowThreshold() bool { return r.Verdict == Passed && r.For < r.Needed }

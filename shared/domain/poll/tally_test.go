@@ -94,10 +94,10 @@ func TestCommitteeRuleExamples(t *testing.T) {
 		{"11 of 20", 20, 0, repeatStrings(11, "+", 9, "-"), 11, poll.Passed, poll.Majority},
 		{"half of 20 with the Chairman", 20, 0, repeatStrings(10, "+", 10, "-"), 11, poll.Passed, poll.ChairmanVotedFor},
 		{"half of 20 against the Chairman", 20, 0, repeatStrings(10, "-", 10, "+"), 11, poll.Failed, poll.ChairmanVotedAgainst},
-		{"half of 20, none against", 20, 0, repeatStrings(10, "+", 10, "0"), 11, poll.Failed, poll.TooFewVotes},
-		{"equal below half, with the Chairman", 19, 0, repeatStrings(8, "+", 8, "-", 3, "0"), 10, poll.Passed, poll.ChairmanVotedFor},
-		{"equal, the Chairman takes no side", 19, 0, repeatStrings(1, "0", 9, "+", 9, "-"), 10, poll.Undecided, poll.TiedChairmanNeutral},
-		{"equal, the Chairman is silent", 19, 0, repeatStrings(1, ".", 9, "+", 9, "-"), 10, poll.Undecided, poll.TiedChairmanDidNotVote},
+		{"half of 20, none against", 20, 0, repeatStrings(10, "+", 10, "0"), 11, poll.Passed, poll.ChairmanVotedFor},
+		{"equal below half, with the Chairman", 19, 0, repeatStrings(8, "+", 8, "-", 3, "0"), 10, poll.Failed, poll.TooFewVotes},
+		{"half, the Chairman takes no side", 20, 0, repeatStrings(1, "0", 10, "+", 9, "-"), 11, poll.Undecided, poll.TiedChairmanNeutral},
+		{"half, the Chairman is silent", 20, 0, repeatStrings(1, ".", 10, "+", 9, "-"), 11, poll.Undecided, poll.TiedChairmanDidNotVote},
 		{"all take no side", 19, 0, repeatStrings(19, "0"), 10, poll.Failed, poll.TooFewVotes},
 		{"nobody votes", 19, 0, "", 10, poll.Failed, poll.TooFewVotes},
 		{"all against", 19, 0, repeatStrings(19, "-"), 10, poll.Failed, poll.TooFewVotes},
@@ -110,7 +110,7 @@ func TestCommitteeRuleExamples(t *testing.T) {
 		{"two members agree", 2, 0, "++", 2, poll.Passed, poll.Majority},
 		{"two members differ", 2, 0, "+-", 2, poll.Passed, poll.ChairmanVotedFor},
 		{"two members differ, the other way", 2, 0, "-+", 2, poll.Failed, poll.ChairmanVotedAgainst},
-		{"one of two", 2, 0, "+0", 2, poll.Failed, poll.TooFewVotes},
+		{"one of two", 2, 0, "+0", 2, poll.Passed, poll.ChairmanVotedFor},
 		{"three members", 3, 1, "++", 2, poll.Passed, poll.Majority},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -130,14 +130,14 @@ func TestCommitteeRuleExamples(t *testing.T) {
 
 func TestTieWithChairmanAbsent(t *testing.T) {
 	p := approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownLive)
-	away := newVoterRoll(5, 0)
+	away := newVoterRoll(4, 0)
 	away.Absent = []poll.PersonID{personIDForIndex(0)}
-	none := newVoterRoll(5, 0)
+	none := newVoterRoll(4, 0)
 	none.Chairman = ""
-	elsewhere := newVoterRoll(5, 0)
+	elsewhere := newVoterRoll(4, 0)
 	elsewhere.Voters = elsewhere.Voters[1:] // the Chairman may not see this item
 	for name, roll := range map[string]poll.VoterRoll{"away": away, "no Chairman": none, "no voter": elsewhere} {
-		if r := poll.Tally(p, roll, parseVotes(".++--")); r.Verdict != poll.Undecided || r.Reason != poll.TiedChairmanAbsent {
+		if r := poll.Tally(p, roll, parseVotes(".++-")); r.Verdict != poll.Undecided || r.Reason != poll.TiedChairmanAbsent {
 			t.Errorf("%s: %s, %s", name, r.Verdict, r.Reason)
 		}
 	}
@@ -420,8 +420,8 @@ func TestManualTally(t *testing.T) {
 		reason  poll.VerdictReason
 	}{
 		{poll.ManualTally{Counts: []int{11, 5, 2}, Cast: 18, Chairman: -1}, "", poll.Passed, poll.Majority},
-		{poll.ManualTally{Counts: []int{9, 9, 0}, Cast: 18, Chairman: -1}, "", poll.Undecided, poll.TiedChairmanDidNotVote},
-		{poll.ManualTally{Counts: []int{9, 9, 0}, Cast: 18, Chairman: 1}, "", poll.Failed, poll.ChairmanVotedAgainst},
+		{poll.ManualTally{Counts: []int{10, 8, 0}, Cast: 18, Chairman: -1}, "", poll.Undecided, poll.TiedChairmanDidNotVote},
+		{poll.ManualTally{Counts: []int{10, 8, 0}, Cast: 18, Chairman: 1}, "", poll.Failed, poll.ChairmanVotedAgainst},
 		{poll.ManualTally{Counts: []int{9, 3, 0}, Cast: 12, Chairman: -1}, "", poll.Failed, poll.TooFewVotes},
 		{poll.ManualTally{Counts: []int{11, 5, 3}, Cast: 19, Chairman: -1}, "cast", "", ""}, // 18 are present
 		{poll.ManualTally{Counts: []int{11, 5, 1}, Cast: 18, Chairman: -1}, "counts", "", ""},

@@ -160,7 +160,7 @@ func (r Result) VerdictSentence(p Poll) Phrase {
 		return r.electionSentence(p)
 	case Grade:
 	}
-	return phrase("vote.result.grades", len(p.Options), r.Cast)
+	return phrase("vote.result.grades", len(p.Options), r.ValidBallots())
 }
 
 func (r Result) undecidedSentence(p Poll) Phrase {
@@ -176,7 +176,18 @@ func (r Result) undecidedSentence(p Poll) Phrase {
 		}
 		return phrase("vote.result.tied_for_last_seat", tied)
 	}
-	return phrase("vote.result."+string(r.Reason), r.For, r.Against)
+	return phrase("vote.result."+string(r.Reason), r.tieFigures(p))
+}
+
+// tieFigures states why the vote is a tie: as many are against as in favour, or half of the base is in favour.
+func (r Result) tieFigures(p Poll) Phrase {
+	switch {
+	case r.For != r.Against:
+		return phrase("vote.tie.half", r.For, r.Base, r.Rule.Base.unitPhrase(), p.inFavourLabelInSentence())
+	case r.Reason == ChairmanVotedFor || r.Reason == ChairmanVotedAgainst:
+		return phrase("vote.tie.level_clause", r.For, r.Against)
+	}
+	return phrase("vote.tie.level", r.For, r.Against)
 }
 
 func (r Result) approvalSentence(p Poll) Phrase {
@@ -185,9 +196,9 @@ func (r Result) approvalSentence(p Poll) Phrase {
 	case r.Verdict == NonBinding:
 		return phrase("vote.result.non_binding", r.For, p.inFavourLabelInSentence(), r.Against, r.Cast)
 	case !r.NeedsConfirmation && (r.Reason == ChairmanVotedFor || r.Reason == ChairmanVotedAgainst):
-		return phrase("vote.result."+string(r.Reason)+"_confirmed", r.For, r.Against)
+		return phrase("vote.result."+string(r.Reason)+"_confirmed", r.tieFigures(p))
 	case r.Reason == ChairmanVotedFor, r.Reason == ChairmanVotedAgainst, r.Reason == Tied && (r.Verdict == Undecided || share.Empty()):
-		return phrase("vote.result."+string(r.Reason), r.For, r.Against)
+		return phrase("vote.result."+string(r.Reason), r.tieFigures(p))
 	case share.Empty() && r.Verdict == Passed:
 		return phrase("vote.result.passed_most", r.For, r.Against, p.inFavourLabelInSentence())
 	case share.Empty():
@@ -246,6 +257,10 @@ func (r Rule) source() Phrase {
 // SourcePhrase describes the rule's source for projectors and reports: a law, the committee's own document, or the
 // name of the rule set.
 func (r Rule) SourcePhrase() Phrase {
+	if r.WithoutBody {
+		return phrase("vote.source.without_body")
+	}
+
 	where := r.source()
 	if r.Confirmed && r.Version > 0 && r.Date != "" {
 		return phrase("vote.source.dated", where, datefmt.Day(r.Date))

@@ -27,6 +27,7 @@ func wantPhrase(t *testing.T, p poll.Phrase, want string) {
 
 func TestApprovalWording(t *testing.T) {
 	const share = "share.more_half[base.members]"
+	const half = "[tie.half[7 19 unit.members within.agree]]"
 	majority, plurality := poll.Rule{Base: poll.OfMembers, Need: moreThanHalf}, poll.Rule{Plurality: true}
 	p := poll.Poll{Method: poll.Approve, Options: poll.StandardAnswers(poll.AnswerSetOpinion, false)}
 	for _, c := range []struct {
@@ -38,15 +39,14 @@ func TestApprovalWording(t *testing.T) {
 		{majority, poll.Passed, poll.Majority, "passed[7 19 unit.members within.agree " + share + "]"},
 		{majority, poll.Failed, poll.TooFewVotes, "failed[7 19 unit.members within.agree out_of[10 19] " + share + "]"},
 		{majority, poll.Failed, poll.Tied, "failed[7 19 unit.members within.agree out_of[10 19] " + share + "]"},
-		{majority, poll.Undecided, poll.Tied, "tied[7 5]"},
-		{majority, poll.Passed, poll.ChairmanVotedFor, "chairman_for_confirmed[7 5]"},
-		{majority, poll.Failed, poll.ChairmanVotedAgainst, "chairman_against_confirmed[7 5]"},
-		{majority, poll.Undecided, poll.TiedSecret, "tied_secret[7 5]"},
+		{majority, poll.Undecided, poll.Tied, "tied" + half},
+		{majority, poll.Passed, poll.ChairmanVotedFor, "chairman_for_confirmed" + half},
+		{majority, poll.Failed, poll.ChairmanVotedAgainst, "chairman_against_confirmed" + half},
+		{majority, poll.Undecided, poll.TiedSecret, "tied_secret" + half},
 		{majority, poll.Undecided, poll.NoQuorum, "no_quorum[16 20 13]"},
 		{majority, poll.Undecided, poll.TooManyBallots, "too_many_ballots[17]"},
 		{plurality, poll.Passed, poll.Majority, "passed_most[7 5 within.agree]"},
 		{plurality, poll.Failed, poll.TooFewVotes, "failed_most[7 5 within.agree]"},
-		{plurality, poll.Failed, poll.Tied, "tied[7 5]"},
 		{poll.Rule{}, poll.NonBinding, "", "non_binding[7 within.agree 5 15]"},
 	} {
 		// Each number in this result is different, so the test fails if two arguments of a phrase are swapped.
@@ -55,6 +55,11 @@ func TestApprovalWording(t *testing.T) {
 		wantPhrase(t, r.VerdictSentence(p), "result."+c.want)
 		wantPhrase(t, r.VerdictHeadline(p), "head."+string(c.verdict))
 	}
+
+	level := poll.Result{Rule: plurality, Verdict: poll.Failed, Reason: poll.Tied, For: 5, Against: 5}
+	wantPhrase(t, level.VerdictSentence(p), "result.tied[tie.level[5 5]]")
+	level = poll.Result{Rule: majority, Verdict: poll.Passed, Reason: poll.ChairmanVotedFor, For: 1, Against: 1, Base: 19}
+	wantPhrase(t, level.VerdictSentence(p), "result.chairman_for_confirmed[tie.level_clause[1 1]]")
 }
 
 func TestElectionWording(t *testing.T) {

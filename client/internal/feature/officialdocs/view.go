@@ -103,6 +103,10 @@ type View struct {
 	IssuerName string
 	// Issuing holds the issuer, signer and recipients of the approved file, or else of the next submission.
 	Issuing org.Issuing
+	// RequiredIssuer is the only unit that may issue a resolution. It is "" for other documents.
+	RequiredIssuer org.UnitID
+	// IssuerProblem says why a resolution cannot be issued as it is, or is "".
+	IssuerProblem meeting.Code
 	// AdoptedVersion is the number of the draft's version that a resolution consists of, or 0.
 	AdoptedVersion int
 
@@ -132,8 +136,8 @@ type View struct {
 	Marks      []ink.Stroke
 	MarkedHash string
 
-	absentSpeakers, omittedAssignees, skippedItems, tiedQuestions, changedFigures, itemsWithoutDraft []string // names and numbers, for Warnings
-	usesPaper                                                                                        bool     // tellers sign it, or another document of the meeting was signed on paper
+	absentSpeakers, omittedAssignees, skippedItems, passedBelowHalf, changedFigures, itemsWithoutDraft []string // names and numbers, for Warnings
+	usesPaper                                                                                          bool     // tellers sign it, or another document of the meeting was signed on paper
 }
 
 // BuildRows returns the documents that the user prepares, approves, is asked to comment on, or may read, in the order

@@ -1,6 +1,7 @@
 package officialdocs
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,6 +15,8 @@ import (
 type Warning struct {
 	Key, List  string
 	Conclusion meeting.ItemID // the item whose conclusion has the remedy, or ""
+	// DoubtsResult is true if the document states a decision that may not have been taken. It matters until the issue.
+	DoubtsResult bool
 }
 
 func (v *View) fillWarnings(c agenda.MeetingContext, version official.Version) {
@@ -31,13 +34,46 @@ func (v *View) fillWarnings(c agenda.MeetingContext, version official.Version) {
 			v.itemsWithoutDraft = []string{c.State.ItemNumber(item)}
 		}
 	}
-	if v.Ref.Type == official.OpinionSummary && !version.WasIssued() {
-		for n, q := range c.State.ConsultationQuestions() {
-			if q.Result.PassedBelowThreshold() {
-				v.tiedQuestions = append(v.tiedQuestions, strconv.Itoa(n+1))
+	if v.Ref.Type == official.Resolution {
+		v.RequiredIssuer = c.State.ResolutionIssuer(v.Ref, c.View.Roster)
+	}
+	if !version.WasIssued() {
+		v.passedBelowHalf = resultsPassedBelowHalf(c.State, v.Ref)
+		v.IssuerProblem = issuerProblem(c, v.Ref, version)
+	}
+}
+
+// resultsPassedBelowHalf names the results in a document that release 0.1.0 announced as passed and the current rule fails, as
+// in "2 (1/19)": the number of the item or question, the votes in favour and the base.
+func resultsPassedBelowHalf(s meeting.State, ref meeting.OfficialRef) (out []string) {
+	stated := s.VotesStatedIn(ref)
+	for _, item := range s.Agenda {
+		for n, vote := range stated[item] {
+			number := s.ItemNumber(item)
+			if s.Purpose == meeting.ForOpinions {
+				number = strconv.Itoa(n + 1)
+			}
+			if r := vote.Result; r.PassedBelowHalf() {
+				out = append(out, fmt.Sprintf("%s (%d/%d)", number, r.For, r.Base))
 			}
 		}
 	}
+	return out
+}
+
+// issuerProblem returns the refusal that the next step of a resolution would meet because of its issuer, or "".
+func issuerProblem(c agenda.MeetingContext, ref meeting.OfficialRef, version official.Version) meeting.Code {
+	if ref.Type != official.Resolution || len(c.State.Agenda) == 0 { // a signer outside the meeting does not get its votes
+		return ""
+	}
+
+	switch own := c.State.ResolutionIssuer(ref, c.View.Roster); {
+	case own == "":
+		return meeting.NoIssuingBody
+	case version.State != "" && version.State != official.Draft && version.Issuing.Issuer != own:
+		return meeting.IssuerOfOtherBody
+	}
+	return ""
 }
 
 // isOpenToChange reports whether the document is generated, and the user can still have it changed.
@@ -70,7 +106,7 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 			neverOpened = append(neverOpened, i.Number)
 		}
 		if v.Ref.Type == official.Notice && hasOutdatedTasks(v.Meeting, i.ID) {
-			out = append(out, Warning{"issuing.outdated_tasks", i.Number, i.ID})
+			out = append(out, Warning{Key: "issuing.outdated_tasks", List: i.Number, Conclusion: i.ID})
 		}
 	}
 	add("issuing.unsaved_help", withUnsavedText)
@@ -80,6 +116,8 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 	add("issuing.omitted_assignees", v.omittedAssignees)
 	add("issuing.changed_figures", v.changedFigures)
 	add("issuing.no_draft", v.itemsWithoutDraft)
-	add("issuing.passed_by_tie", v.tiedQuestions)
+	if len(v.passedBelowHalf) > 0 {
+		out = append(out, Warning{Key: "issuing.passed_by_tie", List: strings.Join(v.passedBelowHalf, ", "), DoubtsResult: true})
+	}
 	return out
 }

@@ -23,13 +23,25 @@ type ManualTallyView struct {
 	LeftCount int
 	// MaxSelectedOptions is how many options one ballot may mark.
 	MaxSelectedOptions int
-	// NeedsChairmanVote means that the Chairman's vote can break a tie, so the form asks for it.
-	NeedsChairmanVote bool
+	// Poll and Roll are what the counts will be tallied with.
+	Poll poll.Poll
+	Roll poll.VoterRoll
+	// DecidesWithoutBody is the result of meeting.VotePlan.DecidesWithoutBody.
+	DecidesWithoutBody bool
 	// IsCorrection is true if the vote's result has already been announced. A new count then corrects that result, and
 	// the user must give a reason.
 	IsCorrection bool
 	// CurrentTally is the existing count, or nil if there is none or the user may not see it yet.
 	CurrentTally *poll.ManualTally
+}
+
+// NeedsChairmanVote reports whether the verdict on a show of hands with these counts depends on how the Chairman voted.
+func (v ManualTallyView) NeedsChairmanVote(counts []int) bool {
+	tally := poll.ManualTally{Counts: counts, Chairman: -1}
+	for _, n := range counts {
+		tally.Cast += n
+	}
+	return poll.Tally(v.Poll, v.Roll, poll.Votes{Manual: &tally}).Reason == poll.TiedChairmanDidNotVote
 }
 
 // ManualTally returns the manual tally form of a vote. ok is false if the user can neither enter nor correct the
@@ -45,7 +57,7 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 	form = ManualTallyView{VoteRef: ref, PlanDigest: v.Plan.Digest(), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
 		Choices: mc.buildChoices(p.Options), Grades: mc.buildChoices(p.Grades), PresentCount: roll.CountVotersPresent(),
 		MaxSelectedOptions: max(1, p.MaxChoices), IsCorrection: v.State == meeting.Announced,
-		NeedsChairmanVote: p.Rule.ChairmanBreaksTie() && p.Mode != poll.Secret && roll.MayVote(roll.Chairman)}
+		Poll: p, Roll: roll, DecidesWithoutBody: v.Plan.DecidesWithoutBody()}
 	for _, who := range roll.Voters {
 		if !form.IsCorrection && !mc.State.IsPresent(who) && !slices.Contains(roll.Absent, who) {
 			form.LeftCount++
@@ -63,9 +75,6 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 		for i := len(v.Corrections) - 1; i >= 0 && form.CurrentTally.Chairman < 0; i-- {
 			form.CurrentTally.Chairman = chairmanOption(p, v.Corrections[i].Result)
 		}
-		if c := form.CurrentTally.Chairman; c >= 0 && !form.NeedsChairmanVote {
-			form.CurrentTally.Chairman = -1
-		}
 	}
 	return form, true
 }
@@ -74,6 +83,9 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 // the tally includes that vote, and the user need not enter it again.
 func tallyFromResult(p poll.Poll, r poll.Result) *poll.ManualTally {
 	f := poll.ManualTally{Cast: r.Cast + r.InvalidBallots, Issued: r.IssuedBallots, Invalid: r.InvalidBallots, Chairman: -1}
+	if p.Method == poll.Grade || p.MaxChoices > 1 { // otherwise it follows from the counts
+		f.Blank = r.BlankBallots
+	}
 	for _, o := range r.Options {
 		if p.Method == poll.Grade {
 			f.Grades = append(f.Grades, o.Grades)

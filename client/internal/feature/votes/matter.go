@@ -23,6 +23,8 @@ type VoteInMatter struct {
 	TextVersion int
 	// AdoptsWithoutDraft is the result of meeting.VotePlan.AdoptsWithoutDraft.
 	AdoptsWithoutDraft bool
+	// DecidesWithoutBody is true for an unopened vote for which meeting.VotePlan.DecidesWithoutBody is.
+	DecidesWithoutBody bool
 	// Elected names the winners of an election up to this round.
 	Elected poll.Phrase
 	// IsReplaced is true if a further round counts instead of this announced vote.
@@ -55,6 +57,7 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll p
 		!v.State.IsVoid() && c.State.Phase != meeting.Draft && c.WouldAcceptCommand(meeting.AppointTellers{Item: item, Vote: v.ID})
 	out.AwaitsAmendedText = isAnnounced && c.awaitsAmendedText(item, v.Plan)
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
+		out.DecidesWithoutBody = v.Plan.DecidesWithoutBody()
 		out.Obstacle = c.openingObstacle(item, v)
 		out.NeedsItemRestart = c.needsItemRestart(item, v)
 	}
@@ -100,7 +103,7 @@ func (t Template) Kinds() []meeting.VoteKind {
 }
 
 // EffectiveKind returns the chosen kind, or else that of the template. It returns "" in place of a preset adoption: those
-// templates also serve votes on the agenda, so the user must say whether the vote leads to a resolution.
+// templates serve several kinds, among which the item decides.
 func (f VoteForm) EffectiveKind() meeting.VoteKind {
 	p, _ := meeting.VoteTemplate(string(f.Template))
 	if p.Kind == meeting.Adoption {

@@ -139,6 +139,8 @@ type VoteResult struct {
 	MemberCount, PresentCount, VoterCount, BallotCount, NotVotedCount, AbsentCount int
 	// InvalidCount is the number of invalid ballots, which BallotCount does not include.
 	InvalidCount int
+	// BlankCount is the number of ballots without a mark, which BallotCount includes.
+	BlankCount int
 	// NamedBallots lists each voter of a non-secret vote together with the voter's choice.
 	NamedBallots []VoterWithChoice
 	// BallotListDigest is the hash of a secret vote's ballot list.
@@ -239,7 +241,9 @@ type VoteListView struct {
 	Votes          []VoteRow
 	Total          int // the votes of all items that the user may see
 	CanPrepareVote bool
-	Now            time.Time
+	// LacksBody is true if the office has standing bodies and the meeting is of none. IsCouncil is true if it is of a council.
+	LacksBody, IsCouncil bool
+	Now                  time.Time
 	// DaysOff is the room's calendar of non-working days. It is used to compute deadlines in working days.
 	DaysOff workday.Calendar
 }

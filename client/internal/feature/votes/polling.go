@@ -160,6 +160,8 @@ func (svc *Service) listVotes(meetingID string, isListed func(meeting.ItemID) bo
 	mc := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := VoteListView{Status: agenda.SyncStatusOf(mc.View), CurrentItem: mc.State.Current, Now: mc.Now, DaysOff: mc.View.Roster.DaysOff}
 	out.Sitting = len(mc.State.Sittings)
+	out.LacksBody = mc.State.Body == "" && mc.View.Roster.Org.HasBodies()
+	out.IsCouncil = mc.View.Roster.Org.Bodies[mc.State.Body].IsCouncil
 	out.CanPrepareVote = mc.State.Exists() && mc.State.Phase != meeting.Closed && (mc.State.People[mc.Me].HasRole(meeting.Secretary) || mc.State.MayChair(mc.Me))
 	for _, item := range mc.State.Agenda {
 		if !mc.State.MaySeeItem(mc.Me, item) {

@@ -214,6 +214,7 @@ func (c meetingContext) buildVoteResult(v meeting.Voting, r poll.Result, digest 
 	out := VoteResult{Grades: c.buildChoices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.VerdictHeadline(p), Sentence: c.InTerms(v.VerdictSentence(r)), RuleCitation: r.Rule.SourcePhrase(),
 		MemberCount: r.Members, PresentCount: r.Present, VoterCount: r.Voters, BallotCount: r.Cast, NotVotedCount: r.NotVoted, AbsentCount: r.Absent, BallotListDigest: digest, IsWrittenOpinion: v.Plan.InAdvance,
 		InvalidCount: r.InvalidBallots, IsManual: v.IsManual(), IsAmendment: v.Plan.Kind == meeting.Amendment, CanRepeatAsNonSecret: r.Reason == poll.TiedSecret}
+	out.BlankCount = r.BlankBallots
 	if key, ok := electionHeadlines[r.Verdict]; ok && v.Plan.Kind == meeting.Election {
 		out.Headline = poll.Phrase{Key: key}
 	}

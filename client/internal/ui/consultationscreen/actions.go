@@ -89,6 +89,9 @@ func (v *page) approvalButtons() []fyne.CanvasObject {
 		}).WithIcon(icons.Undo2),
 		widget.NewButton(i18n.T("consultation.approve"), widget.ButtonFilled, func() {
 			help := i18n.T("consultation.approve_help", len(c.Members)-len(c.RecusedNames), display.FormatDateTime(c.Deadline))
+			if c.Rule.WithoutBody {
+				help = i18n.Join("\n\n", help, i18n.T("consultation.without_body"))
+			}
 			v.confirm("consultation.approve_ask", help, "consultation.approve", func() { v.send(meeting.SendConsultation{Submission: c.Submissions}) })
 		}).WithIcon(icons.Send),
 	}

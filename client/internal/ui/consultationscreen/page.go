@@ -220,8 +220,11 @@ func (v *page) buildQuestions() []fyne.CanvasObject {
 			}
 			objects = append(objects, widget.NewBanner(kind, meeting.ConsultationVerdict(r).Render(i18n.T), "", nil),
 				secondaryText(i18n.T("consultation.counts", r.For-len(r.SilentConsent), r.Against, r.Neutral, r.Voters-r.Cast)))
-			if r.PassedBelowThreshold() {
+			if r.PassedBelowHalf() {
 				objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.passed_by_tie"), "", nil))
+			}
+			if r.Verdict.IsNotAdopted() {
+				objects = append(objects, secondaryText(i18n.T("consultation.next_meeting")))
 			}
 		} else if own := v.view.Answer.Ballots; n < len(own) {
 			objects = append(objects, ballotText(i18n.T("consultation.your_answer"), own[n]))
@@ -231,7 +234,7 @@ func (v *page) buildQuestions() []fyne.CanvasObject {
 		}
 		out = append(out, widget.NewPanel(widget.Column(8, objects...)))
 	}
-	if r := v.view.Rule; r.IsBinding() && r.Source != "" {
+	if r := v.view.Rule; r.IsBinding() && (r.Source != "" || r.WithoutBody) {
 		out = append(out, secondaryText(r.SourcePhrase().Render(i18n.T)))
 	} else if r.Set != "" && !r.IsBinding() {
 		out = append(out, secondaryText(i18n.T("vote.needs.nothing")))

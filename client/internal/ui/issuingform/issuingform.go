@@ -95,6 +95,11 @@ func New(f *form.Form, room roster.State, kind official.Kind, value org.Issuing)
 	return e
 }
 
+// FixIssuer makes a unit the only issuer on offer. Call it before Objects.
+func (e *Editor) FixIssuer(id org.UnitID) {
+	e.issuer = newChoice("issuer.issuer", []org.UnitID{id}, id, func(id org.UnitID) dropdown.Option { return e.option(org.Recipient{Unit: id}) })
+}
+
 func (e *Editor) people() (out []org.PersonID) {
 	for _, p := range e.room.SortedPeople() {
 		if p.Kind == roster.KindPerson {

@@ -179,6 +179,9 @@ func (v *document) buildNotices() []fyne.CanvasObject {
 	} else if v.view.IsRescheduled {
 		add(widget.BannerNotice, i18n.T("issuing.rescheduled"))
 	}
+	if code := v.view.IssuerProblem; code != "" && v.failure != i18n.Refusal(string(code)) {
+		add(widget.BannerNotice, i18n.Refusal(string(code)))
+	}
 	for _, w := range v.warnings {
 		label, open := "", (func())(nil)
 		if w.Conclusion != "" {

@@ -65,11 +65,41 @@ func (v *document) buildButtons(actions []officialdocs.Action, fillFirst bool) (
 		if fillFirst && len(out) == 0 {
 			kind = widget.ButtonFilled
 		}
-		b := widget.NewButton(i18n.T(v.labelKey(a)), kind, func() { spec.run(v) }).WithIcon(spec.icon)
+		b := widget.NewButton(i18n.T(v.labelKey(a)), kind, func() { v.run(a) }).WithIcon(spec.icon)
 		b.SetEnabled(v.isEnabled(a))
 		out = append(out, b)
 	}
 	return out
+}
+
+// signingActions are those by which a signature or the seal gets onto a document, on a device or on paper.
+var signingActions = []officialdocs.Action{officialdocs.ActionSign, officialdocs.ActionNumber, officialdocs.ActionUploadSigned}
+
+// run takes an action. Before a signature or the seal, it asks if the document states a doubtful result.
+func (v *document) run(a officialdocs.Action) {
+	take := func() { actionButtons[a].run(v) }
+	doubts := v.doubtsAboutResults()
+	if doubts == "" || !slices.Contains(signingActions, a) {
+		take()
+		return
+	}
+
+	v.Shell.Confirm(widget.Confirmation{
+		Title:    i18n.T("issuing.check_result"),
+		HelpText: doubts,
+		YesLabel: i18n.T("issuing.continue_anyway"),
+		NoLabel:  i18n.T("common.cancel"),
+	}, take)
+}
+
+// doubtsAboutResults returns the text of the warnings that have DoubtsResult, or "".
+func (v *document) doubtsAboutResults() (text string) {
+	for _, w := range v.warnings {
+		if w.DoubtsResult {
+			text = i18n.Join("\n\n", text, i18n.T(w.Key, w.List))
+		}
+	}
+	return text
 }
 
 func (v *document) isEnabled(a officialdocs.Action) bool {
@@ -246,7 +276,7 @@ func (v *document) confirmIssue(mail bool) {
 		help = i18n.Join("\n\n", help, i18n.T("issuing.issue_changed"))
 	}
 	unreached := issuingform.UnreachedText(v.Official.Office(), v.view.Issuing, org.DateOf(clock.Now()))
-	help = i18n.Join("\n\n", help, issuingform.AddresseesText(v.view.Addressees, mail), unreached, i18n.T("issuing.issue_help"))
+	help = i18n.Join("\n\n", help, v.doubtsAboutResults(), issuingform.AddresseesText(v.view.Addressees, mail), unreached, i18n.T("issuing.issue_help"))
 	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("issuing.issue_ask"), HelpText: help, YesLabel: label, NoLabel: i18n.T("common.cancel")},
 		func() { v.Official.Issue(t, mail, changed, v.startRequest("issuing.busy")) })
 }

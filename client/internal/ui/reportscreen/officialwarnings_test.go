@@ -1,12 +1,15 @@
 package reportscreen
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/screentest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
 )
 
@@ -73,4 +76,34 @@ func TestIssuingNamesTheAddresseesAndThenTheirEmails(t *testing.T) {
 	expectText(s, i18n.T("issuing.email_refused", 1, "Bình"))
 	expectText(s, i18n.T("issuing.email_missing", 1, "Chi"))
 	expectText(s, i18n.T("issuing.email_none", 1, "Dũng"))
+}
+
+func TestResultThatTheCurrentRuleFailsIsPointedOutUntilTheIssue(t *testing.T) {
+	for _, c := range []struct {
+		button   string
+		newFake  func() *screentest.Fake
+		inFavour int
+		isWarned bool
+	}{
+		{"issuing.sign", fakeAfter(secretaryID, submitted, approved), 1, true},
+		{"issuing.sign_on_paper", fakeAfter(secretaryID, submitted, approved), 1, true},
+		{"issuing.issue", fakeAfter(secretaryID, submitted, approved, numbered, scanned), 1, true},
+		{"issuing.issue", fakeAfter(secretaryID, submitted, approved, numbered, scanned), 4, false},
+	} {
+		fake := c.newFake()
+		state := &fake.Official.State
+		result := poll.Result{Verdict: poll.Passed, Reason: poll.ChairmanVotedFor, For: c.inFavour, Against: c.inFavour, Base: 8}
+		vote := meeting.Voting{ID: "v", State: meeting.Announced, Opened: screentest.SampleMeetingTime, Result: result}
+		state.Agenda = []meeting.ItemID{"i"}
+		state.Items = map[meeting.ItemID]meeting.AgendaItem{"i": {ID: "i", Number: "3"}}
+		state.Contents = map[meeting.ItemID]meeting.Content{"i": {Votes: []meeting.Voting{vote}}}
+
+		s := startOnMinutes(t, func() *screentest.Fake { return fake })
+		warning := i18n.T("issuing.passed_by_tie", fmt.Sprintf("3 (%d/8)", c.inFavour))
+		isOnPage := s.ShowsText(warning)
+		press(s, c.button)
+		if isOnPage != c.isWarned || s.DialogShowsText(warning) != c.isWarned {
+			t.Errorf("%s with %d of 8: warned on the page: %t, want %t there and in a question", c.button, c.inFavour, isOnPage, c.isWarned)
+		}
+	}
 }

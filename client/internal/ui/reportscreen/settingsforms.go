@@ -34,6 +34,10 @@ func (v *document) openIssuingForm() {
 	m := v.view
 	v.openForm(i18n.T("issuing.choose_issuing"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
 		editor := issuingform.New(f, v.Official.Office(), m.Ref.Type, m.Issuing)
+		if m.RequiredIssuer != "" {
+			editor.FixIssuer(m.RequiredIssuer)
+		}
+
 		help, objects := "issuing.choose_issuing_help", editor.Objects()
 		if m.Ref.Item != "" {
 			help, objects = "issuing.choose_issuing_restricted", editor.ObjectsWithoutRecipients()

@@ -172,7 +172,7 @@ func (t *tab) offered(actions []officialdocs.Action) []officialdocs.Action {
 // run takes an action from a control that cannot be disabled.
 func (t *tab) run(a officialdocs.Action) {
 	if t.doc.isEnabled(a) {
-		actionButtons[a].run(t.doc)
+		t.doc.run(a)
 	} else if t.doc.busyKey == "" {
 		t.Shell.ShowToast(i18n.T("issuing.not_in_sync"))
 	}

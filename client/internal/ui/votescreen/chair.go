@@ -397,11 +397,17 @@ func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 	}
 	switch {
 	case vote.CanShowQuestion:
-		return step("vote.chair.pose", icons.Presentation, func() { c.poseVote(vote) })
+		return step("vote.chair.pose", icons.Presentation, func() {
+			if vote.IsManual { // it has no later step before the hands go up
+				c.afterBodyWarning(vote, c.poseVote)
+			} else {
+				c.poseVote(vote)
+			}
+		})
 	case isTallyNext(vote):
 		return step("vote.figures.enter", icons.Pencil, func() { c.OpenTallyForm(vote.VoteRef) })
 	case vote.CanOpen && vote.IsWrittenOpinion:
-		return step("vote.ahead.send", icons.Send, func() { c.openVote(vote) })
+		return step("vote.ahead.send", icons.Send, func() { c.afterBodyWarning(vote, c.openVote) })
 	case vote.CanOpen:
 		return step("vote.chair.open", icons.Play, func() { c.confirmOpenVote(vote) })
 	case vote.CanClose && !vote.IsWrittenOpinion:
@@ -420,6 +426,22 @@ func (c *ChairPanel) poseVote(vote votes.VoteRow) {
 
 func (c *ChairPanel) openVote(vote votes.VoteRow) {
 	c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.OpenVote{Item: vote.Item, Vote: vote.Vote, PlanDigest: vote.PlanDigest}))
+}
+
+// afterBodyWarning calls begin, but asks first if the vote would be the decision of no body.
+func (c *ChairPanel) afterBodyWarning(vote votes.VoteRow, begin func(votes.VoteRow)) {
+	if !vote.DecidesWithoutBody {
+		begin(vote)
+		return
+	}
+
+	question := widget.Confirmation{
+		Title:    i18n.T("vote.chair.open_anyway"),
+		HelpText: i18n.T("vote.without_body"),
+		YesLabel: i18n.T("vote.chair.open"),
+		NoLabel:  i18n.T("common.cancel"),
+	}
+	c.confirm(question, func() { begin(vote) })
 }
 
 // confirmOpenVote opens the vote. It first asks the chair if that is needed.

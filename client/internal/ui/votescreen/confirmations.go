@@ -11,12 +11,17 @@ import (
 )
 
 // openVoteConfirmation returns the question before a vote begins.
-// isNeeded is false unless the vote cannot be decided, or is secret and a voter who is present has no connected device.
+// isNeeded is false unless the vote cannot be decided, is of no body, or is secret and a voter who is present has no connected
+// device.
 func openVoteConfirmation(vote votes.VoteRow) (q widget.Confirmation, isNeeded bool) {
 	q = widget.Confirmation{Title: i18n.T("vote.chair.open_anyway"), YesLabel: i18n.T("vote.chair.open"), NoLabel: i18n.T("common.cancel")}
 	if !vote.CannotPassReason.Empty() {
 		q.HelpText = i18n.T("vote.chair.hopeless", translatePhrase(vote.CannotPassReason))
 	}
+	if vote.DecidesWithoutBody {
+		q.HelpText = i18n.Join(" ", q.HelpText, i18n.T("vote.without_body"))
+	}
+
 	var names []string
 	for _, v := range vote.Electors {
 		if vote.Mode == poll.Secret && v.ConnectionKnown && !v.Connected && !v.Absent {

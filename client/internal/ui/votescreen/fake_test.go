@@ -143,6 +143,14 @@ func approvalResult(yes, no, abstain int) *votes.VoteResult {
 	return r
 }
 
+// tiedResult returns a secret vote in which 9 of 18 members are in favour.
+func tiedResult() *votes.VoteResult {
+	all := secretBallots(9, 7, 1)
+	r := tallyResult(committeePoll(poll.Secret), sampleVoterRoll(18, 1), poll.Votes{Secret: all, BallotsIssued: len(all)})
+	r.BallotListDigest = strings.Repeat("7f3a90c2", 8)
+	return r
+}
+
 var sampleNames = []string{"Nguyễn Thị Minh Phương", "Trần Quốc Bảo", "Lê Hoàng Anh Tuấn", "Phạm Thị Ngọc Ánh", "Đỗ Văn Hưng"}
 
 func candidateOptions() (out []poll.Option) {

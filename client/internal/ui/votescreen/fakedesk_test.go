@@ -46,6 +46,9 @@ func (a *fakeVotePanelActions) record(format string, args ...any) error {
 
 func (a *fakeVotePanelActions) Submit(meetingID string, cmd meeting.Command) error {
 	if c, ok := cmd.(meeting.EnterManualTally); ok {
+		if c.Tally.Blank > 0 {
+			return a.record("figures %v of %d, %d blank", c.Tally.Counts, c.Tally.Cast, c.Tally.Blank)
+		}
 		if c.Tally.Invalid > 0 {
 			return a.record("figures %v of %d, %d invalid", c.Tally.Counts, c.Tally.Cast, c.Tally.Invalid)
 		}
@@ -125,7 +128,7 @@ func closingSecretVoteRow() votes.VoteRow {
 
 func talliedVoteRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
-		r.State, r.Mode, r.Result = meeting.Tallied, poll.Secret, approvalResult(8, 8, 1)
+		r.State, r.Mode, r.Result = meeting.Tallied, poll.Secret, tiedResult()
 		r.CanAnnounce, r.CanRepeat = true, true
 	})
 }

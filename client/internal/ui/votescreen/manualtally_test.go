@@ -32,15 +32,19 @@ func countsOrGrades(tally poll.ManualTally) any {
 	return tally.Counts
 }
 
-// showOfHandsTally returns the manual tally form for a vote in which 17 people vote by raising their hands.
+// showOfHandsTally returns the manual tally form for a vote in which 17 of 18 members vote by raising their hands.
 func showOfHandsTally() votes.ManualTallyView {
-	return votes.ManualTallyView{VoteRef: preparedVoteRow().VoteRef, Question: sampleQuestion, Method: poll.Approve, Mode: poll.NamesShownLive, Choices: sampleStandardChoices(), PresentCount: 17, MaxSelectedOptions: 1, NeedsChairmanVote: true}
+	roll := sampleVoterRoll(18, 1)
+	roll.Chairman = roll.Members[0]
+	return votes.ManualTallyView{VoteRef: preparedVoteRow().VoteRef, Question: sampleQuestion, Method: poll.Approve, Mode: poll.NamesShownLive, Choices: sampleStandardChoices(), PresentCount: 17, MaxSelectedOptions: 1,
+		Poll: committeePoll(poll.NamesShownLive), Roll: roll}
 }
 
 // paperElectionTally returns the form for an election with paper ballots.
 func paperElectionTally() votes.ManualTallyView {
 	f := showOfHandsTally()
-	f.Method, f.Mode, f.Choices, f.MaxSelectedOptions, f.NeedsChairmanVote = poll.ChooseMany, poll.Secret, choicesOf(candidateOptions()), 3, false
+	f.Method, f.Mode, f.Choices, f.MaxSelectedOptions = poll.ChooseMany, poll.Secret, choicesOf(candidateOptions()), 3
+	f.Poll.Mode = poll.Secret
 	return f
 }
 
@@ -54,7 +58,8 @@ func paperConfidenceTally() votes.ManualTallyView {
 // paperSecretTally returns the form for one question with secret paper ballots.
 func paperSecretTally() votes.ManualTallyView {
 	f := showOfHandsTally()
-	f.Mode, f.NeedsChairmanVote = poll.Secret, false
+	f.Mode = poll.Secret
+	f.Poll.Mode = poll.Secret
 	return f
 }
 
@@ -96,10 +101,12 @@ func TestManualTallyValidation(t *testing.T) {
 		{"paper", paperElectionTally(), []string{"15", "10", "9", "4", "0", "16"}, "figures v1 [15 10 9 4 0] of 16, chairman -1"},
 		{"more for one than ballots", paperElectionTally(), []string{"15", "10", "9", "4", "0", "14"}, i18n.T("vote.figures.more_than_cast", 14)},
 		{"more choices than ballots have", paperElectionTally(), []string{"15", "15", "15", "15", "0", "15"}, i18n.T("vote.figures.too_many_marks", 60, 45, 15)},
-		{"confidence", paperConfidenceTally(), []string{"16", "", "", "10", "5", "1", "0", "0", "16", "9", "4", "2"}, "figures v1 [[10 5 1] [0 0 16] [9 4 2]] of 16, chairman -1"},
-		{"more grades than ballots", paperConfidenceTally(), []string{"16", "", "", "10", "5", "2", "0", "0", "16", "9", "4", "2"}, i18n.T("vote.figures.too_many_marks", 17, 16, 16)},
-		{"a grade beyond the ballots", paperConfidenceTally(), []string{"16", "", "", "17", "0", "0", "0", "0", "16", "9", "4", "2"}, i18n.T("vote.figures.range", 16)},
-		{"a grade is empty", paperConfidenceTally(), []string{"16", "", "", "10", "", "1", "0", "0", "16", "9", "4", "2"}, i18n.T("vote.figures.range", 16)},
+		{"confidence", paperConfidenceTally(), []string{"16", "", "", "", "10", "5", "1", "0", "0", "16", "9", "4", "2"}, "figures v1 [[10 5 1] [0 0 16] [9 4 2]] of 16, chairman -1"},
+		{"more grades than ballots", paperConfidenceTally(), []string{"16", "", "", "", "10", "5", "2", "0", "0", "16", "9", "4", "2"}, i18n.T("vote.figures.too_many_marks", 17, 16, 16)},
+		{"a grade beyond the ballots", paperConfidenceTally(), []string{"16", "", "", "", "17", "0", "0", "0", "0", "16", "9", "4", "2"}, i18n.T("vote.figures.range", 16)},
+		{"a grade is empty", paperConfidenceTally(), []string{"16", "", "", "", "10", "", "1", "0", "0", "16", "9", "4", "2"}, i18n.T("vote.figures.range", 16)},
+		{"blank ballots", paperElectionTally(), []string{"14", "10", "9", "4", "0", "16", "", "2"}, "figures [14 10 9 4 0] of 16, 2 blank"},
+		{"marks on blank ballots", paperElectionTally(), []string{"15", "10", "9", "4", "0", "16", "", "2"}, i18n.T("vote.figures.more_than_cast", 14)},
 		{"paper of one question", paperSecretTally(), []string{"10", "3", "2", "16"}, "figures v1 [10 3 2] of 16, chairman -1"},
 		{"invalid ballots", paperSecretTally(), []string{"10", "3", "1", "16", "2"}, "figures [10 3 1] of 16, 2 invalid"},
 		{"answers on invalid ballots", paperSecretTally(), []string{"10", "3", "2", "16", "2"}, i18n.T("vote.figures.too_many_marks", 15, 14, 14)},
@@ -130,37 +137,37 @@ func TestManualTallyAsksForChairmanVoteOnTie(t *testing.T) {
 	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 	chair.OpenVotePage(manualTallyRow().VoteRef)
 	tapButton(t, canvas, "vote.figures.enter")
-	fillFields(canvas, "9", "8", "0")
+	fillFields(canvas, "8", "8", "1")
 	if showsText(canvas, i18n.T("vote.figures.chairman")) {
 		t.Error("it asks for what decides nothing")
 	}
-	fillFields(canvas, "8", "8", "1")
+	fillFields(canvas, "9", "7", "1")
 	tapButton(t, canvas, "vote.option.disapprove")
 	tapButton(t, canvas, "common.save")
-	wantCalls(t, o.calls, "figures v1 [8 8 1] of 17, chairman 1")
+	wantCalls(t, o.calls, "figures v1 [9 7 1] of 17, chairman 1")
 }
 
 func TestManualTallyOmitsChairmanVoteIfNotTied(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: showOfHandsTally()}
 	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 	chair.OpenTallyForm(manualTallyRow().VoteRef)
-	fillFields(canvas, "8", "8", "1")
+	fillFields(canvas, "9", "7", "1")
 	tapButton(t, canvas, "vote.option.approve")
-	fillFields(canvas, "9", "7")
+	fillFields(canvas, "10", "6")
 	tapButton(t, canvas, "common.save")
-	wantCalls(t, o.calls, "figures v1 [9 7 1] of 17, chairman -1")
+	wantCalls(t, o.calls, "figures v1 [10 6 1] of 17, chairman -1")
 }
 
 func TestManualTallyRemembersChairmanVote(t *testing.T) {
 	view := showOfHandsTally()
-	view.CurrentTally = &poll.ManualTally{Counts: []int{8, 8, 1}, Cast: 17, Chairman: 1}
+	view.CurrentTally = &poll.ManualTally{Counts: []int{9, 7, 1}, Cast: 17, Chairman: 1}
 	o := &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: view}
 	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 	chair.OpenTallyForm(manualTallyRow().VoteRef)
-	fillFields(canvas, "9", "7", "1")
-	fillFields(canvas, "7", "7", "3")
+	fillFields(canvas, "10", "6", "1")
+	fillFields(canvas, "9", "5", "3")
 	tapButton(t, canvas, "common.save")
-	wantCalls(t, o.calls, "figures v1 [7 7 3] of 17, chairman 1")
+	wantCalls(t, o.calls, "figures v1 [9 5 3] of 17, chairman 1")
 }
 
 func TestCorrectionNeedsAReason(t *testing.T) {
@@ -213,10 +220,10 @@ func TestManualTallyScreenshots(t *testing.T) {
 	}{
 		{"figures", showOfHandsTally(), tabletSize, i18n.Vietnamese, lightTheme, []string{"12", "3", "2"}, ""},
 		{"figures-wrong", showOfHandsTally(), tabletSize, i18n.Vietnamese, lightTheme, []string{"12", "3", "5"}, "common.save"},
-		{"figures-equal-upright", showOfHandsTally(), portraitSize, i18n.Vietnamese, lightTheme, []string{"8", "8", "1"}, ""},
+		{"figures-equal-upright", showOfHandsTally(), portraitSize, i18n.Vietnamese, lightTheme, []string{"9", "7", "1"}, ""},
 		{"figures-paper-en-dark", paperElectionTally(), tabletSize, i18n.English, darkTheme, []string{"15", "10", "9", "4", "0", "16"}, ""},
-		{"figures-confidence", paperConfidenceTally(), tabletSize, i18n.Vietnamese, lightTheme, []string{"16", "0", "17", "10", "5", "1", "0", "0", "16", "9", "4", "2"}, ""},
-		{"figures-confidence-wrong-phone", paperConfidenceTally(), fyne.NewSize(360, 1500), i18n.Vietnamese, lightTheme, []string{"16", "0", "17", "10", "5", "2", "0", "0", "16", "9", "4", "2"}, "common.save"},
+		{"figures-confidence", paperConfidenceTally(), tabletSize, i18n.Vietnamese, lightTheme, []string{"16", "0", "0", "17", "10", "5", "1", "0", "0", "16", "9", "4", "2"}, ""},
+		{"figures-confidence-wrong-phone", paperConfidenceTally(), fyne.NewSize(360, 1500), i18n.Vietnamese, lightTheme, []string{"16", "0", "0", "17", "10", "5", "2", "0", "0", "16", "9", "4", "2"}, "common.save"},
 		{"figures-confidence-200-en-dark", paperConfidenceTally(), tabletSize, i18n.English, theme.Options{Mode: theme.Dark, Scale: 2}, nil, ""},
 		{"figures-correct", again, tabletSize, i18n.Vietnamese, lightTheme, nil, "vote.figures.correct"},
 		{"figures-phone", showOfHandsTally(), phoneSize, i18n.Vietnamese, lightTheme, []string{"12", "3", "2"}, ""},

@@ -130,7 +130,7 @@ func TestProjectorScreenshots(t *testing.T) {
 		{"hall-polling-en", shown(func(v *votes.VoteOnProjector) { v.HasDeadline, v.Mode = false, poll.Secret }), hall, i18n.English, 1.6},
 		{"hall-passed", shown(done(approvalResult(12, 3, 2), poll.Secret)), hall, i18n.Vietnamese, 1.6},
 		{"hall-failed-en", shown(done(approvalResult(9, 6, 2), poll.Secret)), hall, i18n.English, 1.6},
-		{"hall-equal", shown(done(approvalResult(8, 8, 1), poll.Secret)), hall, i18n.Vietnamese, 1.6},
+		{"hall-equal", shown(done(tiedResult(), poll.Secret)), hall, i18n.Vietnamese, 1.6},
 		{"hall-elected", shown(done(electionResult(), poll.Secret)), hall, i18n.Vietnamese, 1.6},
 		{"hall-graded", shown(done(gradedResult(), poll.Secret)), hall, i18n.Vietnamese, 1.6},
 		{"hall-low", shown(done(approvalResult(9, 6, 2), poll.Secret)), fyne.NewSize(1200, 560), i18n.Vietnamese, 1.25},

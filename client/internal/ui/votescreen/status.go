@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -85,9 +86,7 @@ func figuresText(r votes.VoteResult) string {
 	for _, o := range r.OptionResults {
 		lines = append(lines, i18n.Join(": ", translatePhrase(o.Label), strconv.Itoa(o.VoteCount)))
 	}
-	if r.InvalidCount > 0 {
-		lines = append(lines, i18n.Join(": ", i18n.T("vote.paper.invalid"), strconv.Itoa(r.InvalidCount)))
-	}
+	lines = append(lines, resultview.UncountedBallots(r)...)
 	return i18n.Join("\n", lines...)
 }
 

@@ -98,9 +98,8 @@ func (s MeetingData) consultationRule() string {
 	default:
 		text = "Nội dung được thông qua khi " + r.Need.Phrase(poll.OfBallotsCast).Render(s.translate) + " nhận được là đồng ý."
 	}
-	if slices.ContainsFunc(s.Meeting.Consultation.Questions, func(v meeting.Voting) bool { return v.Result.For > 0 && v.Result.For == v.Result.Against }) &&
-		r.ChairmanBreaksTie() {
-		text += " Khi số phiếu đồng ý và không đồng ý ngang nhau thì quyết định theo ý kiến của Chủ tịch."
+	if r.ChairmanBreaksTie() {
+		text += castingVoteText(s.Meeting.Consultation.Questions)
 	}
 	for _, v := range s.Meeting.Consultation.Questions {
 		if v.Result.Reason == poll.NoQuorum && r.Base == poll.OfMembers {
@@ -111,8 +110,23 @@ func (s MeetingData) consultationRule() string {
 	if r.SilenceIsConsent {
 		text += " " + s.translate("vote.silence.warning") + "."
 	}
-	if r.Source != "" {
+	if r.Source != "" || r.WithoutBody {
 		text += " " + r.SourcePhrase().Render(s.translate) + "."
+	}
+	return text
+}
+
+// castingVoteText states the rule for ties, after a space, if a question was tied.
+func castingVoteText(questions []meeting.Voting) string {
+	text := ""
+	for _, v := range questions {
+		switch r := v.Result; {
+		case r.IsTie() && 2*r.For == r.Base:
+			text = " Khi đúng một nửa đồng ý thì quyết định theo ý kiến của Chủ tịch."
+		case r.IsTie(), r.Reason == poll.NoQuorum && r.Rule.Base == poll.OfMembers:
+			// Release 0.1.0 counted it, and the summary must state the rule that was applied.
+			return " Khi số phiếu đồng ý và không đồng ý ngang nhau thì quyết định theo ý kiến của Chủ tịch."
+		}
 	}
 	return text
 }
@@ -130,6 +144,10 @@ func (s MeetingData) questionResult(n int, v meeting.Voting) []decree30.Block {
 		paragraphPart("counts", fmt.Sprintf("Đồng ý: %d; không đồng ý: %d; ý kiến khác: %d; không có phiếu được tính: %d.",
 			r.For-len(r.SilentConsent), r.Against, r.Neutral, len(members)-r.Cast)),
 		decree30.BlockGroup{ID: "verdict", Blocks: []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: meeting.ConsultationVerdict(r).Render(s.translate) + ".", Bold: true}}}}})
+	if r.Verdict.IsNotAdopted() {
+		out = append(out, paragraphPart("next meeting", s.translate("consultation.next_meeting")))
+	}
+
 	for _, m := range members {
 		b, ok := v.Choices.Get(m.Person)
 		if !ok || b.Remark == "" && v.Plan.Poll.Options[b.Marks[0]].Side == poll.For {

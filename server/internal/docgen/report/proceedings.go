@@ -353,11 +353,14 @@ func (s MeetingData) voteCounts(v record.Vote) []string {
 	if r.IssuedBallots > 0 {
 		counts = append(counts, "số phiếu phát ra "+formatCount(r.IssuedBallots))
 	}
-	if v.Plan.Poll.Mode == poll.Secret && !v.Plan.InAdvance { // blank ballots are in no other figure
+	if v.Plan.Poll.Mode == poll.Secret && !v.Plan.InAdvance {
 		counts = append(counts, "số phiếu thu được "+formatCount(r.Cast+r.InvalidBallots))
 	}
 	if r.InvalidBallots > 0 {
 		counts = append(counts, "số phiếu không hợp lệ "+formatCount(r.InvalidBallots))
+	}
+	if r.BlankBallots > 0 {
+		counts = append(counts, "số phiếu trắng "+formatCount(r.BlankBallots))
 	}
 	if len(v.Plan.Poll.Grades) == 0 {
 		for i, row := range w.resultRows() {

@@ -227,6 +227,9 @@ func (v Vote) CSV(w io.Writer) error {
 	row(v.Translate("vote.paper.voters"), strconv.Itoa(r.Voters))
 	row(v.Translate("vote.paper.cast"), strconv.Itoa(r.Cast+r.InvalidBallots))
 	row(v.Translate("vote.paper.invalid"), strconv.Itoa(r.InvalidBallots))
+	if r.BlankBallots > 0 {
+		row(v.Translate("vote.paper.blank"), strconv.Itoa(r.BlankBallots))
+	}
 	for _, l := range v.nonVoterRows() {
 		row(l.label, strconv.Itoa(l.count))
 	}

@@ -60,7 +60,7 @@ func runSecondDay(s *meetingScript) {
 	s.at(24, 20, 0).mustExecute("m7", meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Nằm viện"})
 	s.at(25, 7, 50).checkIn(sevenMembers[:6]...)
 	s.at(25, 8, 0).mustExecute(chairman, openSitting(), setItem("market", meeting.Running))
-	s.at(25, 8, 20).vote("market", "tie", meeting.TemplateResolution, "Thông qua phương án cải tạo chợ", "001122-")
+	s.at(25, 8, 20).vote("market", "tie", meeting.TemplateResolution, "Thông qua phương án cải tạo chợ", "000012-")
 	s.conclude("market", "Triển khai từ tháng 3.", true)
 	s.at(25, 9, 0).mustExecute(chairman, setItem("staff", meeting.Running))
 	s.speak("m3", "Nhất trí giới thiệu")

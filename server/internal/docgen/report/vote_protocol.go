@@ -214,8 +214,11 @@ func (v Vote) ballotCountBlocks() []decree30.Block {
 	} else {
 		lines = append(lines, fmt.Sprintf("Số phiếu thu được: %d.", r.Cast+r.InvalidBallots))
 	}
-	if r.InvalidBallots > 0 || plan.Poll.Mode == poll.Secret {
-		lines = append(lines, fmt.Sprintf("Số phiếu hợp lệ: %d. Số phiếu không hợp lệ: %d.", r.Cast, r.InvalidBallots))
+	if r.InvalidBallots > 0 || r.BlankBallots > 0 || plan.Poll.Mode == poll.Secret {
+		lines = append(lines, fmt.Sprintf("Số phiếu hợp lệ: %d. Số phiếu không hợp lệ: %d.", r.ValidBallots(), r.InvalidBallots))
+	}
+	if r.BlankBallots > 0 {
+		lines = append(lines, fmt.Sprintf("Số phiếu trắng: %d.", r.BlankBallots))
 	}
 	for _, l := range v.nonVoterRows() {
 		if l.count > 0 {

@@ -115,7 +115,8 @@ var placeholderFile = official.File{Hash: strings.Repeat("0", 2*sha256.Size), Pa
 // checkCommand returns the refusal that the meeting would give if a file with these signatures were appended now.
 func (h *SigningHandler) checkCommand(o officialRequest, cmd meeting.SignOfficial) error {
 	cmd.OfficialRef, cmd.File = o.ref, placeholderFile
-	_, err := meeting.Decide(o.state, meeting.Actor{Person: o.viewer.Person, IsServer: true}, cmd, h.Reports.Registry.Now())
+	actor := meeting.Actor{Person: o.viewer.Person, IsServer: true, Roster: h.Reports.Registry.Roster().State()}
+	_, err := meeting.Decide(o.state, actor, cmd, h.Reports.Registry.Now())
 	return reportChangeAsOutdated(err)
 }
 

@@ -40,10 +40,21 @@ func Build(result votes.VoteResult, largeText, onProjector bool) []fyne.CanvasOb
 	default:
 		out = append(out, buildOptionCountLines(result, largeText)...)
 	}
-	if result.InvalidCount > 0 {
-		out = append(out, widget.NewText(i18n.T("vote.paper.invalid")+": "+strconv.Itoa(result.InvalidCount), widget.StyleStrong))
+	if lines := UncountedBallots(result); len(lines) > 0 {
+		out = append(out, widget.NewText(i18n.JoinWithDots(lines...), widget.StyleStrong))
 	}
 	return append(out, buildVoteOutcomePanel(result, largeText))
+}
+
+// UncountedBallots returns a line each for the blank and for the invalid ballots, if there are any.
+func UncountedBallots(result votes.VoteResult) (lines []string) {
+	if result.BlankCount > 0 {
+		lines = append(lines, i18n.T("vote.paper.blank")+": "+strconv.Itoa(result.BlankCount))
+	}
+	if result.InvalidCount > 0 {
+		lines = append(lines, i18n.T("vote.paper.invalid")+": "+strconv.Itoa(result.InvalidCount))
+	}
+	return lines
 }
 
 // buildApprovalResultBar shows for, against and neutral votes as shares of all eligible voters, with a legend.

@@ -67,7 +67,7 @@ func (f *form) updateGradeSums() {
 
 // readGrades reads the grade counts. A person's total must not exceed the number of ballots.
 func (f *form) readGrades(out poll.ManualTally) (poll.ManualTally, *input.TextField) {
-	valid := out.Cast - out.Invalid
+	valid := out.Cast - out.Invalid - out.Blank
 	for _, row := range f.grades {
 		counts, sum := make([]int, len(row.fields)), 0
 		for g, field := range row.fields {

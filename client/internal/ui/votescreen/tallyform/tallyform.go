@@ -40,6 +40,8 @@ type form struct {
 	grades                 []gradeCountFields // replaces counts for the method Grade
 	ballotsCastField       *input.TextField   // nil if every hand counts for one of the options
 	invalidField           *input.TextField   // nil if ballotsCastField is
+	blankField             *input.TextField   // nil unless a paper ballot can have several marks; it may stay empty
+	blankText              *widget.Text       // nil unless the vote is secret
 	issuedField            *input.TextField   // nil unless the vote is secret; it may stay empty
 	reasonField            *input.TextField   // nil unless this is a correction
 	sumText                *widget.Text
@@ -67,6 +69,9 @@ func Open(host Host, view votes.ManualTallyView) {
 		present += ". " + i18n.T("vote.figures.left", view.LeftCount)
 	}
 	objects := []fyne.CanvasObject{widget.NewText(view.Question, widget.StyleCardTitle), widget.NewText(present, widget.StyleSecondary)}
+	if view.DecidesWithoutBody && !view.IsCorrection {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("vote.without_body"), "", nil))
+	}
 	if view.Method == poll.Grade {
 		objects = slices.Concat(objects, f.ballotFields(), f.layOutGradeFields())
 	} else {
@@ -102,8 +107,11 @@ func Open(host Host, view votes.ManualTallyView) {
 // ballotFields returns the fields that count whole paper ballots.
 func (f *form) ballotFields() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{f.ballotsCastField, f.invalidField}
+	if f.blankField != nil {
+		out = append(out, f.blankField)
+	}
 	if f.issuedField != nil {
-		out = append(out, f.issuedField)
+		out = append(out, f.blankText, f.issuedField)
 	}
 	return out
 }
@@ -113,7 +121,7 @@ func (f *form) allFields() (out []*input.TextField) {
 	for _, row := range f.grades {
 		out = append(out, row.fields...)
 	}
-	for _, field := range []*input.TextField{f.ballotsCastField, f.invalidField, f.issuedField, f.reasonField} {
+	for _, field := range []*input.TextField{f.ballotsCastField, f.invalidField, f.issuedField, f.reasonField, f.blankField} {
 		if field != nil {
 			out = append(out, field)
 		}
@@ -164,6 +172,10 @@ func (f *form) createFields() {
 		if f.issuedField = f.newCountField(i18n.T("vote.paper.issued"), before.Issued); before.Issued == 0 {
 			f.issuedField.SetText("")
 		}
+		f.blankText = widget.NewText("", widget.StyleStrong)
+		if f.view.MaxSelectedOptions > 1 || f.view.Method == poll.Grade {
+			f.blankField = f.newCountField(i18n.T("vote.paper.blank"), before.Blank)
+		}
 	}
 	if f.view.IsCorrection {
 		f.reasonField = input.NewTextArea(i18n.T("vote.figures.reason"), i18n.T("vote.figures.reason_hint"), 2)
@@ -181,11 +193,42 @@ func parseCount(field *input.TextField) (n int, ok bool) {
 	return n, err == nil && n >= 0 && !strings.HasPrefix(text, "+")
 }
 
+// enteredCount returns the number in a field, or 0 if the field is nil or has no plausible number.
+func enteredCount(field *input.TextField) int {
+	if field == nil {
+		return 0
+	}
+	if n, ok := parseCount(field); ok && n <= poll.MaxMembers {
+		return n
+	}
+	return 0
+}
+
+func enteredCounts(fields []*input.TextField) []int {
+	out := make([]int, len(fields))
+	for i, field := range fields {
+		out[i] = enteredCount(field)
+	}
+	return out
+}
+
+// enteredTally returns the figures that have been typed so far, without checking them.
+func (f *form) enteredTally() poll.ManualTally {
+	out := poll.ManualTally{
+		Counts:  enteredCounts(f.countFields),
+		Cast:    enteredCount(f.ballotsCastField),
+		Invalid: enteredCount(f.invalidField),
+		Blank:   enteredCount(f.blankField),
+	}
+	for _, row := range f.grades {
+		out.Grades = append(out.Grades, enteredCounts(row.fields))
+	}
+	return out
+}
+
 func (f *form) enteredSum() (sum int) {
 	for _, field := range f.countFields {
-		if n, ok := parseCount(field); ok && n <= poll.MaxMembers {
-			sum += n
-		}
+		sum += enteredCount(field)
 	}
 	return sum
 }
@@ -203,14 +246,14 @@ func (f *form) onChanged() {
 	if f.ballotsCastField != nil {
 		f.updateGradeSums()
 	}
-	sides := map[poll.Side]int{}
-	for i, field := range f.countFields {
-		if n, ok := parseCount(field); ok && n <= poll.MaxMembers {
-			sides[f.view.Choices[i].Side] += n
-		}
-	}
+	entered := f.enteredTally()
 	f.sumText.SetText(i18n.T("vote.figures.sum", f.enteredSum(), f.view.PresentCount))
-	asks := f.view.NeedsChairmanVote && sides[poll.For] == sides[poll.Against] && sides[poll.For] > 0
+	if f.blankText != nil {
+		blank := entered.BlankBallots()
+		f.blankText.SetText(i18n.T("vote.figures.valid_and_blank", max(0, entered.Cast-entered.Invalid-blank), blank))
+	}
+
+	asks := f.view.NeedsChairmanVote(entered.Counts)
 	f.needsChairmanVote = asks
 	f.chairmanVoteComponent.RebuildIfChanged([]any{asks, f.optionChosenByChairman}, func() fyne.CanvasObject {
 		if !asks {
@@ -261,6 +304,11 @@ func (f *form) readBallots(out *poll.ManualTally) (invalidField *input.TextField
 	if out.Invalid, ok = parseCount(f.invalidField); !ok && f.invalidField.Text() != "" || out.Invalid > out.Cast {
 		return refuse(f.invalidField, "vote.figures.range", out.Cast)
 	}
+	if f.blankField != nil && f.blankField.Text() != "" {
+		if out.Blank, ok = parseCount(f.blankField); !ok || out.Blank > out.Cast-out.Invalid {
+			return refuse(f.blankField, "vote.figures.range", out.Cast-out.Invalid)
+		}
+	}
 	if f.issuedField != nil && f.issuedField.Text() != "" {
 		if out.Issued, ok = parseCount(f.issuedField); !ok || out.Issued < out.Cast || out.Issued > present {
 			return refuse(f.issuedField, "vote.figures.issued_range", out.Cast, present)
@@ -300,7 +348,7 @@ func (f *form) readTally() (out poll.ManualTally, invalidField *input.TextField)
 		}
 		out.Cast = sum
 	} else {
-		valid := out.Cast - out.Invalid
+		valid := out.Cast - out.Invalid - out.Blank
 		if at := slices.IndexFunc(out.Counts, func(count int) bool { return count > valid }); at >= 0 {
 			return refuse(f.countFields[at], "vote.figures.more_than_cast", valid)
 		}
