@@ -69,6 +69,31 @@ func TestCopyMeeting(t *testing.T) {
 	}
 }
 
+func TestPostponedItemKeepsItsRecusals(t *testing.T) {
+	r := servertest.New(t)
+	d := startDevice(t, t.TempDir())
+	d.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(d, 2)
+
+	const part meeting.ItemID = "part"
+	d.mustSucceed(d.Device.Submit(m.id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}}))
+	d.mustSucceed(d.Device.Submit(m.id, meeting.AddItem{ID: part, Parent: m.item, Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Gói thầu"}}))
+	d.mustSucceed(d.Device.Submit(m.id, meeting.DeclareRecusal{Item: m.item, Person: servertest.Delegate, Reason: "Có người thân dự thầu"}))
+	d.mustSucceed(d.Device.Submit(m.id, meeting.SetItemState{Item: part, To: meeting.Postponed, Reason: "Chưa đủ hồ sơ"}))
+	d.waitFor("the postponement", func() bool {
+		v := d.Device.SessionView()
+		return v.PendingCommandCount == 0 && v.Meetings[m.id].Items[part].State == meeting.Postponed
+	})
+
+	next, err := d.MeetingAdmin.CopyMeeting(m.id, admin.MeetingForm{Title: "Phiên sau"}, admin.CopyOptions{Unfinished: []meeting.ItemID{part}})
+	d.mustSucceed(err)
+	d.waitFor("the recusal in the next meeting", func() bool {
+		v := d.Device.SessionView()
+		s := v.Meetings[next]
+		return v.PendingCommandCount == 0 && len(s.Agenda) == 1 && s.Contents[s.Agenda[0]].RecusalReason(servertest.Delegate) != ""
+	})
+}
+
 // Notices returns the notice codes received so far.
 func (d *testDevice) Notices() []string {
 	d.mu.Lock()

@@ -31,6 +31,19 @@ type Document struct {
 	Handling Handling `json:"handling,omitzero"`
 }
 
+// AttachCopy returns the command that attaches the document's latest version to an item of a later meeting, under the same
+// handling rules. A recalled document is recalled again after that meeting.
+func (d Document) AttachCopy(item ItemID, id DocumentID) AttachDocument {
+	handling := d.Handling
+	if handling.Recall == RecallNow {
+		handling.Recall = RecallAfterMeeting
+	}
+
+	last := d.LatestVersion()
+	return AttachDocument{Item: item, Document: id, Title: d.Title, Type: d.Kind, Handling: handling,
+		Hash: last.Hash, Name: last.Name, Pages: last.Pages, Bytes: last.Bytes}
+}
+
 // LatestVersion returns the latest version, or the zero Version if there is none, which only a corrupt snapshot can
 // cause.
 func (d Document) LatestVersion() Version {

@@ -7,17 +7,17 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// Limits on recusals, which every vote of the item copies.
+// Limits on recusals, which every vote on the matter copies.
 const (
 	MaxRecusals      = 50  // per item
 	MaxRecusalReason = 200 // runes
 )
 
-// Commands on recusals. The person, a secretary or the chair may send them while no vote of the item is open. The person
-// cannot change a recusal that somebody else recorded.
+// Commands on recusals. The person, a secretary or the chair may send them, except between the opening and the announcement
+// of a vote that the recusal covers. The person cannot change a recusal that somebody else recorded.
 type (
-	// DeclareRecusal takes the ballot from the person's seat in the item's votes that open afterwards. Reason is required;
-	// the item's audience reads it, and the documents print it.
+	// DeclareRecusal takes the ballot from the person's seat in the votes on the item's matter that open afterwards; see
+	// State.RecusalsFor. Reason is required; the item's audience reads it, and the documents print it.
 	DeclareRecusal struct {
 		Item   ItemID   `json:"item"`
 		Person PersonID `json:"person"`
@@ -54,10 +54,76 @@ func (c Content) RecusalReason(who PersonID) string {
 	return ""
 }
 
-// MayBeRecused reports whether the person is a member, or has a seat in one of the item's votes.
+// RecusalsFor returns the recusals that apply to a vote of an item, one per person (SPEC [Q2]). They are those declared in
+// the item itself, in its parent, in its sub-items, and in any item that has the file which is voted on. A recusal from a
+// restricted item has no Reason if somebody who sees the vote may not see that item.
+func (s State) RecusalsFor(item ItemID, p VotePlan) []poll.Recusal {
+	out := slices.Clone(s.Contents[item].Recusals)
+	for _, other := range s.Agenda {
+		declared := s.Contents[other].Recusals
+		if len(declared) == 0 || !s.recusalCovers(other, item, p) {
+			continue
+		}
+
+		for _, r := range declared {
+			if !s.isAudienceWithin(item, other) {
+				r.Reason = ""
+			}
+			if recusalIndex(out, r.Person) < 0 {
+				out = append(out, r)
+			}
+		}
+	}
+	return out
+}
+
+// recusalCovers reports whether a recusal that is declared in one item applies to a vote of an item. Sub-items of one parent
+// are separate matters.
+func (s State) recusalCovers(declaredIn, item ItemID, p VotePlan) bool {
+	if declaredIn == item || declaredIn == s.Items[item].Parent || item == s.Items[declaredIn].Parent {
+		return true
+	}
+
+	// A council debates a draft in one item, and adopts it in another at the end of the session.
+	voted, _ := s.Contents[item].Document(p.About.Document)
+	isVotedFile := func(v Version) bool {
+		return slices.ContainsFunc(voted.Versions, func(other Version) bool { return other.Hash == v.Hash })
+	}
+	for _, id := range s.itemWithSubItems(declaredIn) {
+		for _, doc := range s.Contents[id].Documents {
+			if slices.ContainsFunc(doc.Versions, isVotedFile) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// isAudienceWithin reports whether the restriction of outer, if it has one, admits everybody who sees inner.
+func (s State) isAudienceWithin(inner, outer ItemID) bool {
+	if !s.Items[outer].Restricted {
+		return true
+	}
+	isOutside := func(who PersonID) bool { return !slices.Contains(s.Items[outer].Audience, who) }
+	return s.Items[inner].Restricted && !slices.ContainsFunc(s.Items[inner].Audience, isOutside)
+}
+
+// HasVoteCoveredBy reports whether a vote of a loaded item matches, among those that a recusal in the given item applies to.
+func (s State) HasVoteCoveredBy(declaredIn ItemID, match func(Voting) bool) bool {
+	for _, item := range s.Agenda {
+		for _, v := range s.Contents[item].Votes {
+			if match(v) && s.recusalCovers(declaredIn, item, v.Plan) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// MayBeRecused reports whether the person is a member, or has a seat in a vote that a recusal in the item applies to.
 func (s State) MayBeRecused(who PersonID, item ItemID) bool {
 	p := s.People[who]
-	return p.Member || slices.ContainsFunc(s.Contents[item].Votes, func(v Voting) bool { return v.Plan.isElector(p) })
+	return p.Member || s.HasVoteCoveredBy(item, func(v Voting) bool { return v.Plan.isElector(p) })
 }
 
 func (d *decision) requireMayRecuse(c Command, item ItemID, who PersonID) error {
@@ -96,13 +162,14 @@ func (d *decision) withdrawRecusal(c WithdrawRecusal) error {
 }
 
 func (d *decision) setRecusal(item ItemID, e RecusalSet) error {
-	content := d.state.Contents[item]
-	if content.RecusalReason(e.Person) == e.Reason {
+	if d.state.Contents[item].RecusalReason(e.Person) == e.Reason {
 		return nil
 	}
-	if _, isOpen := content.ActiveVote(); isOpen {
+	// The roll of such a vote is fixed, so its result would contradict the recusal.
+	if d.state.HasVoteCoveredBy(item, Voting.isUnfinished) {
 		return newRefusal(VoteIsOpen, "recusal")
 	}
+
 	d.emit(item, e)
 	return nil
 }

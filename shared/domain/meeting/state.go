@@ -68,7 +68,7 @@ type Content struct {
 	InkOpen bool `json:"ink_open,omitempty"`
 	// Votes holds the item's votes in the order in which they were prepared.
 	Votes []Voting `json:"votes,omitempty"`
-	// Recusals apply to the votes that open from now on.
+	// Recusals are those declared in this item. They apply to the votes that open from now on; see State.RecusalsFor.
 	Recusals []poll.Recusal `json:"recusals,omitempty"`
 	// Floor holds the current speaker and the requests to speak.
 	Floor floor.Floor `json:"floor,omitzero"`

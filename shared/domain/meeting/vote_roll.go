@@ -83,7 +83,8 @@ func (s State) CurrentVoterRoll(item ItemID, p VotePlan) poll.VoterRoll {
 // voteBase returns the part of CurrentVoterRoll that does not depend on attendance.
 func (s State) voteBase(item ItemID, p VotePlan) poll.VoterRoll {
 	r := poll.VoterRoll{Members: []PersonID{}, Voters: []PersonID{}, InWriting: p.InAdvance}
-	recusals, standIns := s.Contents[item].Recusals, s.standInsBySeat(p)
+	recusals := s.RecusalsFor(item, p)
+	standIns := s.standInsBySeat(p)
 	seesItem := func(who PersonID) bool { return s.MaySeeItem(who, item) }
 	for _, id := range slices.Sorted(maps.Keys(s.People)) {
 		person := s.People[id]
@@ -124,7 +125,7 @@ func (s State) mayHoldSeat(who, seat PersonID, item ItemID, v Voting) bool {
 	}
 	hasOtherSeat := containsSorted(v.Roll.Members, who) || containsSorted(v.Roll.Voters, who) ||
 		v.Voted.Has(who) && v.Roll.StandIns[seat] != who
-	return who == seat || s.People[seat].Member && !hasOtherSeat && recusalIndex(s.Contents[item].Recusals, who) < 0
+	return who == seat || s.People[seat].Member && !hasOtherSeat && recusalIndex(s.RecusalsFor(item, v.Plan), who) < 0
 }
 
 // withCurrentHolders returns the vote's roll with the holders that the roll call gives now. A seat stays with the

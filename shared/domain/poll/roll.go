@@ -29,7 +29,8 @@ type VoterRoll struct {
 // Recusal records that a person does not vote on an item, for example because of a conflict of interest.
 type Recusal struct {
 	Person PersonID `json:"person"`
-	Reason string   `json:"reason"`
+	// Reason is empty in the roll of a vote whose audience may not read it.
+	Reason string `json:"reason"`
 	// ByOther is true if a secretary or the chair recorded it for the person.
 	ByOther bool `json:"by_other,omitempty"`
 }

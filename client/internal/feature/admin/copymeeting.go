@@ -34,7 +34,7 @@ type UnfinishedItem struct {
 
 // CopyOptions selects what CopyMeeting copies besides the participants and the seating plan.
 type CopyOptions struct {
-	// Unfinished lists the unfinished items to copy. They always keep their documents and the chair's script.
+	// Unfinished lists the unfinished items to copy. They always keep their documents, their recusals and the chair's script.
 	Unfinished []meeting.ItemID
 	// OtherItems copies the remaining items, and OtherDocuments also their documents.
 	OtherItems, OtherDocuments bool
@@ -187,21 +187,38 @@ func (svc *MeetingService) copyItem(meetingID string, s meeting.State, original,
 	if script := s.Scripts[original]; err == nil && script != "" && isUnfinished(s, original) {
 		err = svc.device.Submit(meetingID, meeting.SetScript{Item: item, Text: script})
 	}
+	if err == nil && isUnfinished(s, original) {
+		err = svc.copyRecusals(meetingID, item, s, original)
+	}
 	if err != nil || !withDocuments {
 		return item, err
 	}
 	for _, d := range s.Contents[original].Documents {
-		last, rules := d.LatestVersion(), d.Handling
-		if rules.Recall == meeting.RecallNow {
-			rules.Recall = meeting.RecallAfterMeeting
-		}
-		err := svc.device.Submit(meetingID, meeting.AttachDocument{Item: item, Document: meeting.DocumentID(uuid.NewString()), Title: d.Title, Type: d.Kind,
-			Hash: last.Hash, Name: last.Name, Pages: last.Pages, Bytes: last.Bytes, Handling: rules})
+		err := svc.device.Submit(meetingID, d.AttachCopy(item, meeting.DocumentID(uuid.NewString())))
 		if err != nil {
 			return item, err
 		}
 	}
 	return item, nil
+}
+
+// copyRecusals declares the recusals that apply to an unfinished item again, for those who are members of the new meeting.
+func (svc *MeetingService) copyRecusals(meetingID string, item meeting.ItemID, source meeting.State, original meeting.ItemID) error {
+	target := svc.device.SessionView().Meetings[meetingID]
+	recusals := source.Contents[original].Recusals
+	if target.Items[item].Parent == "" { // a sub-item that is copied without its parent
+		recusals = slices.Concat(source.Contents[source.Items[original].Parent].Recusals, recusals)
+	}
+
+	for _, r := range recusals {
+		if !target.MayBeRecused(r.Person, item) {
+			continue
+		}
+		if err := svc.device.Submit(meetingID, meeting.DeclareRecusal{Item: item, Person: r.Person, Reason: r.Reason}); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // itemDetails returns an item's details, or false if they are restricted and not available.

@@ -36,12 +36,16 @@ func mayRecuseOthers(c agenda.MeetingContext) bool {
 
 func offersRecusal(c agenda.MeetingContext, id meeting.ItemID) bool {
 	s := c.State
-	isVotedOn := s.Items[id].Kind == meeting.ItemDecide || len(s.Contents[id].Votes)+len(s.Contents[id].Recusals) > 0
+	isToBeDecided := func(item meeting.ItemID) bool {
+		return s.Items[item].Kind == meeting.ItemDecide || s.Items[item].Kind == meeting.ItemVote
+	}
+	isVotedOn := isToBeDecided(id) || slices.ContainsFunc(s.SubItems(id), isToBeDecided) || len(s.Contents[id].Recusals) > 0 ||
+		s.HasVoteCoveredBy(id, func(meeting.Voting) bool { return true })
 	return isVotedOn && s.Phase != meeting.Closed && !s.IsCancelled() && s.MaySeeItem(c.Me, id) &&
 		(mayRecuseOthers(c) || s.MayBeRecused(c.Me, id))
 }
 
-// Recusals lists the items that are to be decided or have a vote, in agenda order.
+// Recusals lists the items whose matter is to be decided or has a vote, in agenda order.
 func (svc *Service) Recusals(meetingID string) []RecusalItem {
 	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	in := c.WithoutBallots()

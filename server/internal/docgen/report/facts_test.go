@@ -82,18 +82,30 @@ func TestDocumentsStateTheDecisionThatWasTaken(t *testing.T) {
 		}, []string{"minutes: Thành viên dự họp: 5/7", "minutes: Lấy ý kiến bằng văn bản", "minutes: số phiếu nhận về 06", "minutes! có mặt khi biểu quyết",
 			"protocols: Lấy ý kiến bằng văn bản", "protocols! Có mặt", "resolution: kết quả lấy ý kiến bằng văn bản", "notice: Lấy ý kiến bằng văn bản"}},
 		"a tie that the Chairman breaks": {func(s *meetingScript) {
-			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0011222")
+			s.mustExecute(secretary, meeting.RemoveParticipant{Person: "m7"})
+			s.open(sevenMembers[:6]...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "000122")
 			unannounced := s.state.Contents["fee"].Votes[0]
 			unannounced.State = meeting.Tallied
 			if key := unannounced.VerdictSentence(unannounced.Result).Key; key != "vote.result.chairman_for" {
 				s.t.Errorf("the verdict before the announcement is %q, want a proposal", key)
 			}
-		}, []string{"minutes: Thông qua: số phiếu ngang nhau (2 và 2)", "protocols: Thông qua: số phiếu ngang nhau (2 và 2)", "protocols! Đề nghị xác nhận"}},
+		}, []string{"minutes: Thông qua: 3/6 thành viên tán thành (đúng một nửa), Chủ tịch tán thành", "minutes! ngang nhau",
+			"protocols: Thông qua: 3/6 thành viên tán thành (đúng một nửa)", "protocols! Đề nghị xác nhận"}},
+		"as many for as against, but fewer than half": {func(s *meetingScript) {
+			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0011222")
+		}, []string{"minutes: Không thông qua: 2/7", "minutes! ngang nhau", "notice: Không thông qua: 2/7", "resolution! mức phí mới"}},
+		"a recusal from the parent of the item": {func(s *meetingScript) {
+			s.mustExecute(secretary, meeting.AddItem{ID: "rate", Parent: "fee", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Mức phí"}},
+				meeting.DeclareRecusal{Item: "fee", Person: "m7", Reason: "Có bãi đỗ xe"})
+			s.open(sevenMembers...).mustExecute(chairman, setItem("rate", meeting.Running))
+			s.vote("rate", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "000111")
+		}, []string{"minutes: Không thông qua: 3/7", "minutes: Không tham gia biểu quyết:", "minutes: Có bãi đỗ xe", "protocols: Có bãi đỗ xe"}},
 		"a tie without a designated Chairman": {func(s *meetingScript) {
 			p := s.state.People[chairman]
 			p.Chairman = false
 			s.add(p)
-			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0011222")
+			s.mustExecute(secretary, meeting.RemoveParticipant{Person: "m7"})
+			s.open(sevenMembers[:6]...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "000111")
 		}, []string{"minutes: Chưa xác định kết quả", "minutes! Chủ tịch vắng mặt"}},
 	})
 }
@@ -353,7 +365,28 @@ func TestDocumentsStateSecretAndRepeatedVotes(t *testing.T) {
 			plan.Poll.Options, plan.Poll.MaxChoices, plan.Poll.Rule.Seats = plan.Poll.Options[1:], 1, 1
 			s.mustExecute(secretary, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "again"}, meeting.PrepareVote{Item: "fee", Vote: "again", Plan: plan})
 			countByHand(s, "again", poll.ManualTally{Counts: []int{4, 2}})
-		}, []string{"resolution: đối với: Ông Giáp", "resolution: Bà Ất", "notice: Ông Giáp", "minutes: số phiếu thu được 07 (bảy); Bà Ất: 04"}},
+		}, []string{"resolution: đối với: Ông Giáp", "resolution: Bà Ất", "notice: Ông Giáp", "minutes: số phiếu thu được 07 (bảy); số phiếu trắng 01 (một); Bà Ất: 04"}},
+		"blank ballots on paper": {func(s *meetingScript) {
+			_ = s.open(sevenMembers...).prepare("fee", "v", meeting.TemplatePersonnel, "Bổ nhiệm ông Giáp") // the count fails without it
+			countByHand(s, "v", poll.ManualTally{Counts: []int{4, 0, 0}, Invalid: 1})
+		}, []string{"minutes: số phiếu không hợp lệ 01 (một); số phiếu trắng 02 (hai); tán thành 04",
+			"protocols: Số phiếu thu được: 7. Số phiếu hợp lệ: 4. Số phiếu không hợp lệ: 1. Số phiếu trắng: 2."}},
+		"blank ballots on devices": {func(s *meetingScript) {
+			_ = s.open(sevenMembers...).prepare("fee", "v", meeting.TemplateElection, "Bầu tổ trưởng", "Ông Giáp", "Bà Ất")
+			s.mustExecute(chairman, meeting.OpenVote{Item: "fee", Vote: "v"})
+			var box []poll.ListedBallot
+			for i, marks := range [][]int{{0}, {}, {0}, {}, {1}} {
+				s.mustExecute(sevenMembers[i], meeting.TakeBallot{Item: "fee", Vote: "v"})
+				box = append(box, poll.ListedBallot{Token: [poll.TokenSize]byte{byte(i)}, Marks: marks})
+			}
+			s.mustExecute(chairman, meeting.CloseVote{Item: "fee", Vote: "v"})
+			s.mustExecute("", meeting.CountVote{Item: "fee", Vote: "v", Name: "v", List: box})
+			s.mustExecute(chairman, meeting.AnnounceVote{Item: "fee", Vote: "v"})
+		}, []string{"minutes: số phiếu thu được 05 (năm); số phiếu trắng 02 (hai)", "protocols: Số phiếu hợp lệ: 3.", "protocols: Số phiếu trắng: 2."}},
+		"blank ballots in a vote of confidence": {func(s *meetingScript) {
+			_ = s.open(sevenMembers...).prepare("fee", "v", meeting.TemplateVoteOfConfidence, "Lấy phiếu tín nhiệm", "Ông Giáp", "Bà Ất")
+			countByHand(s, "v", poll.ManualTally{Grades: [][]int{{5, 0, 0}, {1, 4, 0}}, Blank: 2})
+		}, []string{"minutes: số phiếu trắng 02 (hai)", "minutes: có 5 phiếu hợp lệ"}},
 		"the room rejects what a written poll passed": {func(s *meetingScript) {
 			s.vote("fee", "poll", meeting.TemplateWrittenOpinions, "Thông qua mức phí mới", "0000000")
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0011111")
