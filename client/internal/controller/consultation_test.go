@@ -104,7 +104,12 @@ func TestConsultationFromDraftToNextAgenda(t *testing.T) { // [Y2] [Y3] [Y5] [Y6
 	secretary.mustSucceed(awaitError(func(done func(error)) { desk.AddToAgenda(next, desk.Offers(next)[0], done) }))
 	secretary.waitFor("the item with the summary", func() bool {
 		items := secretary.Agenda.Meeting(next).Items
-		return len(items) == 1 && len(items[0].Documents) == 1 && strings.HasSuffix(items[0].Documents[0].Title, "số 01/BC-UBND") && len(desk.Offers("another")) == 0
+		return len(items) == 2 && len(items[0].Documents) == 1 && strings.HasSuffix(items[0].Documents[0].Title, "số 01/BC-UBND") && len(desk.Offers("another")) == 0
+	})
+	secretary.waitFor("the vote on the question that did not pass, with the request's documents", func() bool {
+		s := secretary.Device.SessionView().Meetings[next]
+		referred := s.Contents[s.Agenda[1]]
+		return len(referred.Votes) == 1 && referred.Votes[0].Plan.Question == v.Questions[1].Text && len(referred.Documents) == len(v.Documents)
 	})
 	signtest.CheckWithPdfsig(t, signedForm, 1)
 }

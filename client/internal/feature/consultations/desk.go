@@ -173,12 +173,25 @@ func isAnnouncement(item meeting.ItemID) bool {
 }
 
 func announcementTitle(title string) string {
-	runes := []rune("Thông báo kết quả lấy ý kiến bằng văn bản: " + title)
+	return itemTitle("Thông báo kết quả lấy ý kiến bằng văn bản: " + title)
+}
+
+// itemTitle shortens a title to the limit.
+func itemTitle(title string) string {
+	runes := []rune(title)
 	return strings.TrimSpace(string(runes[:min(len(runes), meeting.MaxTitle)]))
 }
 
-// AddToAgenda adds an item that announces the result to a meeting, with the issued summary if there is one. It needs
-// the server. done is called once, on any goroutine.
+// NotPassed returns the number of questions of a closed consultation that found no majority.
+func (r Row) NotPassed() int {
+	if r.IsAdvisory {
+		return 0
+	}
+	return r.Questions - r.Passed
+}
+
+// AddToAgenda adds an item that announces the result to a meeting, with the issued summary if there is one. The questions
+// that did not pass get an item of their own. It needs the server. done is called once, on any goroutine.
 func (d Desk) AddToAgenda(meetingID string, offer Row, done func(error)) {
 	item := meeting.ItemID(announcementItemPrefix + uuid.NewString())
 	d.device.RunRequest(func(ctx context.Context, s *session.Server) {
@@ -190,6 +203,72 @@ func (d Desk) AddToAgenda(meetingID string, offer Row, done func(error)) {
 			err = s.Send(ctx, session.Command(meetingID, meeting.AttachDocument{Item: item, Document: "summary", Title: offer.SummaryTitle, Type: "Báo cáo",
 				Hash: offer.SummaryHash, Name: protocol.ReportFile{Kind: protocol.ReportOpinions}.Name("pdf")}), nil)
 		}
+		if err == nil && offer.NotPassed() > 0 {
+			err = d.referToMeeting(ctx, s, offer.ID, meetingID)
+		}
 		done(err)
 	}, done)
+}
+
+// referToMeeting adds an item with a vote on each question of a consultation that did not pass, and with its recusals and
+// documents.
+func (d Desk) referToMeeting(ctx context.Context, s *session.Server, id, meetingID string) error {
+	source, err := fetchState(ctx, s, id)
+	if err != nil {
+		return err
+	}
+
+	item := meeting.ItemID(uuid.NewString())
+	content := source.Contents[meeting.ConsultationItem]
+	details := meeting.ItemDetails{Title: itemTitle("Thảo luận, biểu quyết: " + source.Title)}
+	commands := []meeting.Command{meeting.AddItem{ID: item, Type: meeting.ItemDecide, Details: details}}
+
+	target := d.device.SessionView().Meetings[meetingID]
+	for _, r := range content.Recusals {
+		if target.MayBeRecused(r.Person, item) {
+			commands = append(commands, meeting.DeclareRecusal{Item: item, Person: r.Person, Reason: r.Reason})
+		}
+	}
+
+	for _, question := range content.Votes {
+		if question.Result.Verdict.IsNotAdopted() {
+			plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+			plan.Kind = meeting.Approval
+			plan.Question = question.Plan.Question
+			plan.Poll.Rule = question.Plan.Poll.Rule
+			commands = append(commands, meeting.PrepareVote{Item: item, Vote: question.ID, Plan: plan})
+		}
+	}
+
+	for _, doc := range content.Documents {
+		if !doc.AddedAfterClose { // those are the members' answers
+			commands = append(commands, doc.AttachCopy(item, doc.ID))
+		}
+	}
+
+	for _, command := range commands {
+		if err := s.Send(ctx, session.Command(meetingID, command), nil); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// fetchState returns the state of a consultation, which the session need not be subscribed to.
+func fetchState(ctx context.Context, s *session.Server, id string) (state meeting.State, err error) {
+	view, err := session.Fetch(ctx, s, protocol.GetMeeting.At(id))
+	if err != nil {
+		return state, err
+	}
+
+	for _, stream := range view.Streams {
+		name, ok := protocol.ParseStream(stream.Stream)
+		if !ok {
+			continue
+		}
+		if state, err = state.Restore(name.Stream, stream.Snapshot); err != nil {
+			return state, err
+		}
+	}
+	return state, nil
 }

@@ -31,7 +31,12 @@ func (o *Offers) Build(meetingID string, showResult func(error)) (out []fyne.Can
 		if offer.SummaryHash == "" {
 			textKey = "consultation.offer_without_summary"
 		}
-		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T(textKey, offer.Title), i18n.T("consultation.add_to_agenda"), func() {
+		text := i18n.T(textKey, offer.Title)
+		if n := offer.NotPassed(); n > 0 {
+			text += ". " + i18n.T("consultation.offer_not_passed", n, offer.Questions)
+		}
+
+		out = append(out, widget.NewBanner(widget.BannerNotice, text, i18n.T("consultation.add_to_agenda"), func() {
 			if o.isBusy {
 				return
 			}
