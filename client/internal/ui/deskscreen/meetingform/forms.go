@@ -64,7 +64,7 @@ func New(host *pane.Host, services Services, onCreated func(id string, lastErr e
 // OpenNewMeetingForm opens the form for a new meeting. earlier lists the user's past meetings, latest first; the form
 // offers the unfinished items of one of them.
 func (mf *Forms) OpenNewMeetingForm(earlier []agenda.MeetingRow) {
-	x := newMeetingFields(mf, "new", admin.MeetingForm{})
+	x := newMeetingFields(mf, "new", proposedOrganizers(mf.services.RoomAdmin.Org()))
 	unfinished, updateConflicts := newUnfinishedItemsPanel(mf, x, earlier), x.watchConflicts(mf, "", "")
 	x.form.OnModelChange = func() {
 		updateConflicts()

@@ -16,6 +16,21 @@ import (
 	"phonghop/shared/domain/org"
 )
 
+// proposedOrganizers returns a new meeting of the office's usual body, so that its votes are that body's unless the secretary
+// says otherwise. A unit's administrator gets no proposal, because they cannot call that body.
+func proposedOrganizers(v admin.OrgView) admin.MeetingForm {
+	body := v.Room.Org.IssuingBody("")
+	if active := slices.DeleteFunc(v.Room.Org.SortedBodies(), func(b org.Body) bool { return b.Dissolved }); len(active) == 1 {
+		body = active[0]
+	}
+
+	isUnitAdministrator := !v.Room.People[v.Me.Person].IsSecretary() && v.Room.Org.AdministersAny(v.Me.Person)
+	if body.Dissolved || body.IsCouncil || isUnitAdministrator {
+		return admin.MeetingForm{}
+	}
+	return admin.MeetingForm{Body: body.ID, HostUnit: body.Unit}
+}
+
 // addOrganizerFields creates the drop-downs for the body and the host unit. Once a meeting has one, it can only be
 // replaced, so the empty option is offered only if mayClear is set or the value is empty.
 // In a unit's draft, only the units that the user administers and their bodies are offered, and a unit is required.
@@ -42,7 +57,7 @@ func (x *meetingFields) addOrganizerFields(v admin.OrgView, m admin.MeetingForm,
 	}
 	none := i18n.T("units.not_chosen")
 	x.body = deskui.NewIDDropDown(i18n.T("bodies.title"), bodies, m.Body, func(id org.BodyID) dropdown.Option {
-		return dropdown.Option{Label: cmp.Or(structure.Bodies[id].Name, none)}
+		return dropdown.Option{Label: cmp.Or(structure.Bodies[id].Name, i18n.T("bodies.none_meets"))}
 	})
 	x.hostUnit = deskui.NewIDDropDown(i18n.T("units.host"), units, m.HostUnit, deskui.UnitOption(structure, none))
 	wasCouncil := structure.Bodies[m.Body].IsCouncil

@@ -32,6 +32,22 @@ func TestChoosingABodyProposesItsUnit(t *testing.T) {
 	suite.TakeScreenshot(t, "details-with-body", desktest.FakeWithUnits, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.Open() })
 }
 
+func TestNewMeetingProposesTheCommittee(t *testing.T) {
+	v := desktest.FakeWithUnits().Units
+	v.Room.Org.Bodies = map[org.BodyID]org.Body{
+		"council":   {ID: "council", IsCouncil: true},
+		"committee": {ID: "committee", Unit: "office", IssuesForOtherMeetings: true},
+	}
+	if m := proposedOrganizers(v); m.Body != "committee" || m.HostUnit != "office" {
+		t.Errorf("proposed %+v", m)
+	}
+
+	v.Me.Person = "hanh"
+	if m := proposedOrganizers(v); m.Body != "" {
+		t.Errorf("proposed %q to a unit's administrator", m.Body)
+	}
+}
+
 func TestChoosingACouncilProposesItsKindAndFormOfAddress(t *testing.T) {
 	f := desktest.FakeWithUnits()
 	f.Units.Room.Org.Bodies = map[org.BodyID]org.Body{"council": {ID: "council", Name: "Hội đồng nhân dân xã", IsCouncil: true},
