@@ -170,7 +170,7 @@ func (m *firstMeeting) requestDocument() error {
 func (m *firstMeeting) prepareVote() error {
 	return runAll(m.click("Quy chế tiếp dân"), m.see(m.label("agenda.item", "4")),
 		m.button("vote.desk.add"), m.see(m.label("vote.desk.question")), m.typeText(m.secretary, "Thong qua quy che"),
-		m.click(m.label("vote.kind.adoption")), m.screenshot("vote"), m.button("common.save"), m.see(m.label("desk.paste_agenda")), m.screenshot("editor"))
+		m.button("vote.desk.more"), m.click(m.label("vote.kind.adoption")), m.screenshot("vote"), m.button("common.save"), m.see(m.label("desk.paste_agenda")), m.screenshot("editor"))
 }
 
 func (m *firstMeeting) publish() error {

@@ -256,6 +256,7 @@ func TestSecretaryPreparesVote(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView()}
 	_, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
 	tapButton(t, canvas, "vote.desk.add")
+	tapButton(t, canvas, "vote.desk.more")
 	tapButton(t, canvas, "common.save")
 	wantCalls(t, o.calls) // nothing is sent without a question
 	fields := findAll[*input.TextField](canvas)

@@ -172,10 +172,13 @@ func (d *SecretaryPanel) rulesFor(t votes.Template) (ids []roster.RuleID) {
 	return ids
 }
 
-// defaultRule returns the committee's voting rule if exactly one fits the template, and "" otherwise.
+// defaultRule returns the body's usual voting rule among those that fit the template, or "" for the template's own.
 func (d *SecretaryPanel) defaultRule(t votes.Template) roster.RuleID {
-	if ids := d.rulesFor(t); len(ids) == 1 {
-		return ids[0]
+	fitting := map[roster.RuleID]roster.Rule{}
+	for _, r := range d.committeeRules().CustomRules {
+		if t.FitsRule(r.Rule) {
+			fitting[r.Rule.ID] = r.Rule
+		}
 	}
-	return ""
+	return meeting.UsualRule(fitting).ID
 }

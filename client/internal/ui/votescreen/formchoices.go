@@ -50,19 +50,52 @@ func (v *voteForm) documentSection() []fyne.CanvasObject {
 	if d, ok := v.document(); ok {
 		v.pageNumberField.SetHelp(i18n.T("vote.desk.page_help", d.PageCount))
 		out = append(out, v.pageNumberField)
-	} else if v.form.IsAboutDraft() && v.form.Kind == meeting.Adoption {
-		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.desk.no_draft"), "", nil))
 	}
-	return out
+	return append(out, v.missingDraftNotice()...)
 }
 
-// advancedSection shows the advanced settings: a one-line summary, or all controls once expanded.
-func (v *voteForm) advancedSection() []fyne.CanvasObject {
-	if !v.showAdvanced {
-		open := widget.NewButton(i18n.T("vote.desk.more"), widget.ButtonTinted, func() { v.showAdvanced = true; v.rebuild() }).WithIcon(icons.ChevronDown)
-		return []fyne.CanvasObject{widget.NewText(v.votersAndSettingsSummary(), widget.StyleSecondary), widget.NewWrappingRow(8, open)}
+// missingDraftNotice warns of an adoption that names none of the item's documents.
+func (v *voteForm) missingDraftNotice() []fyne.CanvasObject {
+	_, hasDraft := v.document()
+	if hasDraft || !v.form.IsAboutDraft() || v.form.Kind != meeting.Adoption || len(v.secretaryPanel.item.Documents) == 0 {
+		return nil
 	}
-	out := []fyne.CanvasObject{widget.Divider()}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("vote.desk.no_draft"), "", nil)}
+}
+
+// settingsSummary states what the vote decides, by which rule and who votes, with the button that shows these settings.
+func (v *voteForm) settingsSummary() []fyne.CanvasObject {
+	kind := string(v.form.EffectiveKind())
+	matter := i18n.T("vote.kind." + kind)
+	if d, ok := v.document(); ok {
+		matter = i18n.JoinWithDots(matter, d.Title)
+	}
+
+	open := widget.NewButton(i18n.T("vote.desk.more"), widget.ButtonTinted, v.showAllSettings).WithIcon(icons.ChevronDown)
+	summary := widget.Column(4,
+		widget.NewText(matter, widget.StyleBody),
+		widget.NewText(i18n.T("vote.kind_help."+kind), widget.StyleSecondary),
+		widget.NewText(v.ruleOption(v.form.Rule).Detail, widget.StyleSecondary),
+		widget.NewText(v.votersAndSettingsSummary(), widget.StyleSecondary))
+	return slices.Concat([]fyne.CanvasObject{summary}, v.missingDraftNotice(), []fyne.CanvasObject{widget.NewWrappingRow(8, open)})
+}
+
+func (v *voteForm) showAllSettings() {
+	v.showAdvanced = true
+	v.rebuild()
+}
+
+// conductSettings returns the fields that say on which document, by whom and how the ballots are cast.
+func (v *voteForm) conductSettings() []fyne.CanvasObject {
+	out := v.documentSection()
+	switch {
+	case v.form.Template.IsWrittenOpinion():
+	case v.form.IsManual:
+		out = append(out, widget.NewText(i18n.T("vote.method.manual_help"), widget.StyleSecondary))
+	default:
+		out = append(out, v.disclosureSection(), v.timeLimitSection())
+	}
+
 	if v.form.Settings.AnswerSetName != "" {
 		out = append(out, v.buildAnswerSetSelector())
 	}
@@ -73,10 +106,16 @@ func (v *voteForm) advancedSection() []fyne.CanvasObject {
 	return append(out, v.buildOnOffSettings())
 }
 
-// votersAndSettingsSummary describes the voters and the enabled settings in one line.
+// votersAndSettingsSummary describes the voters, the time limit and the enabled settings in one line.
 func (v *voteForm) votersAndSettingsSummary() string {
 	c := v.form.Settings
 	parts := []string{i18n.T("vote.electors."+string(c.Electors)) + " (" + strconv.Itoa(v.eligibleVoters().CountAllowedBy(*c)) + ")"}
+	if limit := v.form.TimeLimitSeconds; limit > 0 && !v.form.IsManual {
+		parts = append(parts, timeLimitLabel(limit))
+	}
+	if v.form.Mode == poll.NamesShownAfterResult && !v.form.IsManual {
+		parts = append(parts, i18n.T("vote.mode.after"))
+	}
 	for _, s := range v.allOnOffSettings() {
 		if *s.value && s.isSupported {
 			parts = append(parts, i18n.T(s.labelTranslationKey))
@@ -198,6 +237,7 @@ func (v *voteForm) buildOnOffSettings() fyne.CanvasObject {
 func (v *voteForm) readAdvancedSettings(f *votes.VoteForm) bool {
 	d, ok := v.document()
 	if !ok && f.Kind == meeting.Amendment {
+		v.showAllSettings()
 		v.showError(i18n.T("vote.desk.need_draft"))
 		return false
 	}
@@ -206,14 +246,14 @@ func (v *voteForm) readAdvancedSettings(f *votes.VoteForm) bool {
 	} else if page, fits := parsePageNumber(v.pageNumberField.Text(), d.PageCount); fits {
 		f.Page = page
 	} else {
+		v.showAllSettings()
 		v.pageNumberField.SetError(i18n.T("vote.desk.page_range", d.PageCount))
 		pane.Focus(v.pageNumberField, v.pageNumberField.Focusable())
 		v.page.Refresh()
 		return false
 	}
 	if c := f.Settings; c.Electors == meeting.NamedElectors && v.eligibleVoters().CountAllowedBy(*c) == 0 {
-		v.showAdvanced = true
-		v.rebuild()
+		v.showAllSettings()
 		v.showError(i18n.T("vote.desk.need_elector"))
 		return false
 	}

@@ -23,6 +23,7 @@ func TestSelectVoteRule(t *testing.T) {
 	d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
 	d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Kind: meeting.Adoption, Mode: poll.NamesShownLive})
 	findAll[*input.TextField](canvas)[0].SetText("Thông qua?")
+	tapButton(t, canvas, "vote.desk.more")
 	tapCard(t, canvas, i18n.T("vote.desk.rule_of_kind"))
 	tapCard(t, canvas, committeeRules().CustomRules[0].Rule.Name)
 	tapButton(t, canvas, "common.save")
@@ -34,6 +35,7 @@ func TestSelectVoteRule(t *testing.T) {
 func TestInformalPollNeedsNoMajorityRule(t *testing.T) {
 	d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView(), rules: committeeRules()}, lightTheme, tabletSize)
 	d.openForm("", votes.VoteForm{Template: meeting.TemplateStrawPoll, Mode: poll.NamesShownAfterResult})
+	tapButton(t, canvas, "vote.desk.more")
 	if showsText(canvas, i18n.T("vote.desk.rule")) {
 		t.Error("it asks")
 	}
@@ -44,6 +46,7 @@ func TestVoteKeepsRemovedRule(t *testing.T) {
 	d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView()}, lightTheme, tabletSize)
 	d.openForm("v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Kind: meeting.Adoption,
 		Mode: poll.NamesShownLive, Rule: "r-1", SavedRule: frozen})
+	tapButton(t, canvas, "vote.desk.more")
 	tapCard(t, canvas, frozen.Source)
 	tapCard(t, canvas, frozen.Source)
 	tapButton(t, canvas, "common.save")
@@ -58,6 +61,7 @@ func TestVoteRuleScreenshots(t *testing.T) {
 	t.Run("form-rule", func(t *testing.T) {
 		d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView(), rules: committeeRules()}, lightTheme, portraitSize)
 		d.openForm("", form)
+		tapButton(t, canvas, "vote.desk.more")
 		canvas.Unfocus()
 		uitest.AssertSnapshot(t, "form-rule", canvas, nil)
 	})
@@ -66,6 +70,7 @@ func TestVoteRuleScreenshots(t *testing.T) {
 		defer i18n.SetLanguage(i18n.Vietnamese)
 		d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView(), rules: committeeRules()}, darkTheme, phoneSize)
 		d.openForm("", form)
+		tapButton(t, canvas, "vote.desk.more")
 		tapCard(t, canvas, committeeRules().CustomRules[0].Rule.Name)
 		uitest.AssertSnapshot(t, "form-rules-phone-en", canvas, nil)
 	})
@@ -76,6 +81,7 @@ func TestCommitteeRuleDoesNotReplaceAChosenMajority(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView(), rules: committeeRules()}
 		_, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
 		tapButton(t, canvas, "vote.desk.add")
+		tapButton(t, canvas, "vote.desk.more")
 		findAll[*input.TextField](canvas)[0].SetText("Bãi nhiệm?")
 		pickFromList(t, canvas, "vote.template.resolution", "vote.template.two_thirds")
 		pickFromList(t, canvas, "vote.template.two_thirds", "vote.template."+template)

@@ -39,13 +39,39 @@ func (v *voteForm) kindSection() fyne.CanvasObject {
 			v.setTemplate(usual)
 		}
 		v.form.Kind = all[i]
+		v.isKindChosen = true
 		v.proposeDraft()
 		v.rebuild()
 	})
-	if chosen == "" {
-		return choice
-	}
 	return widget.Column(4, choice, widget.NewText(i18n.T("vote.kind_help."+string(chosen)), widget.StyleSecondary))
+}
+
+// kindOfItem returns what a new vote on the item usually decides. The form shows it, and the user can choose another.
+func (d *SecretaryPanel) kindOfItem() meeting.VoteKind {
+	isAdoptionPrepared := slices.ContainsFunc(d.view.Votes, func(r votes.VoteRow) bool {
+		return r.Item == d.item.ID && r.Kind == meeting.Adoption && !r.State.IsVoid()
+	})
+
+	switch {
+	case onlyDraftResolution(d.item.Documents) != "" && !isAdoptionPrepared:
+		return meeting.Adoption
+	case d.item.Kind == meeting.ItemOther:
+		return meeting.Procedural
+	case d.view.IsCouncil && !isAdoptionPrepared: // a council decides by resolution
+		return meeting.Adoption
+	}
+	return meeting.Approval
+}
+
+// proposeKind gives the vote the kind that follows from the item, unless its template or the user has set one.
+func (v *voteForm) proposeKind() {
+	if !v.isKindChosen {
+		v.form.Kind = ""
+	}
+	if v.form.EffectiveKind() == "" {
+		v.form.Kind = v.secretaryPanel.kindOfItem()
+		v.proposeDraft()
+	}
 }
 
 // proposeDraft selects the item's only draft resolution, if the vote is about a draft and names no document.
@@ -60,6 +86,7 @@ func (v *voteForm) followDocuments(before []agenda.DocumentRow) {
 	now := v.secretaryPanel.item.Documents
 	hasOtherDraft := onlyDraftResolution(now) != onlyDraftResolution(before)
 	if hasOtherDraft {
+		v.proposeKind()
 		v.proposeDraft()
 	}
 	if hasOtherDraft || len(now) != len(before) {
@@ -117,6 +144,8 @@ func matterSection(vote votes.VoteRow) (out []fyne.CanvasObject) {
 	switch {
 	case vote.Obstacle != "":
 		out = append(out, widget.NewBanner(widget.BannerNotice, obstacleText(vote), "", nil))
+	case vote.DecidesWithoutBody:
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.without_body"), "", nil))
 	case vote.NeedsItemRestart:
 		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T("vote.chair.restart_item"), "", nil))
 	case vote.AwaitsAmendedText:

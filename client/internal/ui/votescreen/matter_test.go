@@ -41,6 +41,7 @@ func TestAmendmentNeedsItsDraft(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView()}
 	_, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
 	tapButton(t, canvas, "vote.desk.add")
+	tapButton(t, canvas, "vote.desk.more")
 	findAll[*input.TextField](canvas)[0].SetText("Bỏ Điều 3")
 	tapButton(t, canvas, "vote.kind.amendment")
 	tapCard(t, canvas, "Dự thảo Nghị quyết") // the only draft is preselected
@@ -51,20 +52,6 @@ func TestAmendmentNeedsItsDraft(t *testing.T) {
 	tapCard(t, canvas, "Dự thảo Nghị quyết")
 	tapButton(t, canvas, "common.save")
 	if f := o.savedForms; len(f) != 1 || f[0].Kind != meeting.Amendment || f[0].Document != "d2" {
-		t.Errorf("saved %+v", f)
-	}
-}
-
-func TestNewVoteNeedsItsKind(t *testing.T) {
-	o := &fakeVotePanelActions{view: votesView()}
-	_, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
-	tapButton(t, canvas, "vote.desk.add")
-	findAll[*input.TextField](canvas)[0].SetText("Thông qua chương trình kỳ họp")
-	tapButton(t, canvas, "common.save")
-	wantCalls(t, o.calls)
-	tapButton(t, canvas, "vote.kind.procedural")
-	tapButton(t, canvas, "common.save")
-	if f := o.savedForms; len(f) != 1 || f[0].Kind != meeting.Procedural {
 		t.Errorf("saved %+v", f)
 	}
 }

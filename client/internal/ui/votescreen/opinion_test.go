@@ -210,6 +210,7 @@ func TestSecretaryPreparesOpinionRequest(t *testing.T) {
 	o.view.Now = time.Date(2026, 11, 25, 9, 0, 0, 0, workday.VietnamTimeZone)
 	_, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
 	tapButton(t, canvas, "vote.desk.add")
+	tapButton(t, canvas, "vote.desk.more")
 	findAll[*input.TextField](canvas)[0].SetText("Cho ý kiến")
 	pickFromList(t, canvas, "vote.template.resolution", "vote.template.opinion")
 	if showsText(canvas, i18n.T("vote.desk.mode")) || showsText(canvas, i18n.T("vote.desk.limit")) {

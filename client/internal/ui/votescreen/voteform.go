@@ -35,7 +35,8 @@ type voteForm struct {
 	optionFields          []*input.TextField
 	seatCountField        *input.TextField
 	pageNumberField       *input.TextField // page of the document
-	showAdvanced          bool             // the advanced settings are shown
+	showAdvanced          bool             // all settings are shown
+	isKindChosen          bool             // form.Kind no longer follows the item
 	body                  *pane.Component
 	errorBanner           *pane.Component
 	page                  fyne.CanvasObject
@@ -51,6 +52,12 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 	stored := d.loadDraft(vote, f)
 	f = stored.Form
 	v := &voteForm{secretaryPanel: d, vote: vote, form: f, voteJSONBeforeEditing: stored.Before, body: pane.NewComponent(), errorBanner: pane.NewComponent()}
+	v.isKindChosen = f.Kind != "" && (vote != "" || f.Kind != d.kindOfItem())
+	v.showAdvanced = f.Template.NeedsOptions() || f.Template.IsWrittenOpinion() // their own fields must be filled in
+	if f.Kind == "" {
+		v.proposeKind()
+	}
+
 	v.questionField = input.NewTextArea(i18n.T("vote.desk.question"), i18n.T("vote.desk.question_hint"), 2)
 	v.questionField.SetText(f.Question)
 	v.questionField.OnCancelled = v.closeForm
@@ -106,34 +113,54 @@ func (v *voteForm) rebuild() {
 	for v.form.Template.NeedsOptions() && len(v.optionFields) < 2 {
 		v.addOption("")
 	}
-	v.body.RebuildIfChanged(v.rebuildCounter, func() fyne.CanvasObject {
-		objects := append([]fyne.CanvasObject{v.templateSection(), v.kindSection()}, v.ruleSection()...)
-		if v.form.Template.IsElection() { // above the candidates, whose list may fill the window
-			objects = append(objects, v.seatCountField)
-		}
-		if v.form.Template.NeedsOptions() {
-			objects = append(objects, widget.NewText(i18n.T("vote.desk.options"), widget.StyleSecondary))
-			if v.form.Template.IsAboutPeople() {
-				objects = append(objects, widget.NewText(i18n.T("vote.desk.person_help"), widget.StyleSecondary))
-			}
-			for _, o := range v.optionFields {
-				objects = append(objects, o)
-			}
-			objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("vote.desk.more_options"), widget.ButtonTinted, func() { v.addOption(""); v.rebuild() }).WithIcon(icons.Plus)))
-		}
-		var conduct []fyne.CanvasObject
-		if v.form.Template.IsWrittenOpinion() {
-			conduct = append(conduct, v.deadlineSection())
-		} else {
-			conduct = append(conduct, v.modeSection(), v.methodSection())
-		}
-		conduct = slices.Concat(conduct, v.documentSection(), v.advancedSection())
-		return pane.EqualColumnsOrStack(24, 440, widget.Column(theme.Gap, objects...), widget.Column(theme.Gap, conduct...))
-	})
+	v.body.RebuildIfChanged(v.rebuildCounter, v.buildBody)
 	if v.page != nil {
 		v.page.Refresh()
 	}
 	v.storeDraft()
+}
+
+// buildBody returns the two choices that every vote needs, followed by the other settings or their summary.
+func (v *voteForm) buildBody() fyne.CanvasObject {
+	var objects []fyne.CanvasObject
+	if v.form.Template.IsWrittenOpinion() {
+		objects = append(objects, v.deadlineSection())
+	} else {
+		objects = append(objects, pane.EqualColumnsOrStack(24, 300, v.modeSection(), v.methodSection()))
+	}
+
+	if v.secretaryPanel.view.LacksBody && v.form.EffectiveKind() != meeting.Procedural {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("vote.without_body"), "", nil))
+	}
+
+	objects = append(objects, widget.Divider())
+	if v.showAdvanced {
+		matter := widget.Column(theme.Gap, v.matterSettings()...)
+		conduct := widget.Column(theme.Gap, v.conductSettings()...)
+		objects = append(objects, pane.EqualColumnsOrStack(24, 440, matter, conduct))
+	} else {
+		objects = append(objects, v.settingsSummary()...)
+	}
+	return widget.Column(theme.Gap, objects...)
+}
+
+// matterSettings returns the fields that say what is decided, and by which rule.
+func (v *voteForm) matterSettings() []fyne.CanvasObject {
+	objects := append([]fyne.CanvasObject{v.templateSection(), v.kindSection()}, v.ruleSection()...)
+	if v.form.Template.IsElection() { // above the candidates, whose list may fill the window
+		objects = append(objects, v.seatCountField)
+	}
+	if v.form.Template.NeedsOptions() {
+		objects = append(objects, widget.NewText(i18n.T("vote.desk.options"), widget.StyleSecondary))
+		if v.form.Template.IsAboutPeople() {
+			objects = append(objects, widget.NewText(i18n.T("vote.desk.person_help"), widget.StyleSecondary))
+		}
+		for _, o := range v.optionFields {
+			objects = append(objects, o)
+		}
+		objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("vote.desk.more_options"), widget.ButtonTinted, func() { v.addOption(""); v.rebuild() }).WithIcon(icons.Plus)))
+	}
+	return objects
 }
 
 // labelledChoice returns a single choice under a label.
@@ -172,46 +199,66 @@ func (v *voteForm) setTemplate(t votes.Template) {
 		choices.Electors, choices.NamedVoters = meeting.NamedElectors, v.form.Settings.NamedVoters
 	}
 	if !slices.Contains(t.Kinds(), v.form.Kind) || t.NeedsOptions() || v.form.Template.NeedsOptions() {
-		v.form.Kind = ""
+		v.isKindChosen = false
 	}
 	if t.NamesMajority() || v.form.Template.NamesMajority() {
 		v.form.Rule = v.secretaryPanel.defaultRule(t)
 	}
 	v.form.Template, v.form.Mode, v.form.Settings = t, t.DefaultMode(), &choices
+	v.proposeKind()
 	for i, o := range v.optionFields {
 		o.SetLabel(v.optionLabel(i))
 	}
 	v.rebuild()
 }
 
+// modeSection chooses between an open and a secret vote.
 func (v *voteForm) modeSection() fyne.CanvasObject {
-	all := []poll.Mode{poll.NamesShownLive, poll.NamesShownAfterResult, poll.Secret}
-	labels := make([]string, len(all))
-	for i, m := range all {
-		labels[i] = i18n.T("vote.mode." + string(m))
+	labels := []string{i18n.T("vote.mode.live"), i18n.T("vote.mode.secret")}
+	chosen := 0
+	if v.form.Mode == poll.Secret {
+		chosen = 1
 	}
-	choice := labelledChoice(i18n.T("vote.desk.mode"), labels, slices.Index(all, v.form.Mode), func(i int) {
-		choices := v.form.Settings.ForMode(all[i], v.form.Mode)
-		v.form.Mode, v.form.Settings = all[i], &choices
-		v.rebuild()
+
+	return labelledChoice(i18n.T("vote.desk.mode"), labels, chosen, func(i int) {
+		if i != chosen {
+			v.setMode([]poll.Mode{poll.NamesShownLive, poll.Secret}[i])
+		}
 	})
-	if v.form.IsManual { // the help describes what the devices show
-		return choice
-	}
-	return widget.Column(4, choice, widget.NewText(i18n.T("vote.desk.mode_help."+string(v.form.Mode)), widget.StyleSecondary))
 }
 
-// methodSection chooses between the devices, with their time limit, and a manual count.
+func (v *voteForm) setMode(mode poll.Mode) {
+	settings := v.form.Settings.ForMode(mode, v.form.Mode)
+	v.form.Mode = mode
+	v.form.Settings = &settings
+	v.rebuild()
+}
+
+// methodSection chooses between the devices and a manual count.
 func (v *voteForm) methodSection() fyne.CanvasObject {
-	labels, chosen := []string{i18n.T("vote.method.devices"), resultview.ManualMethodLabel(v.form.Mode)}, 0
-	detail := v.timeLimitSection()
+	labels := []string{i18n.T("vote.method.devices"), resultview.ManualMethodLabel(v.form.Mode)}
+	chosen := 0
 	if v.form.IsManual {
-		chosen, detail = 1, widget.NewText(i18n.T("vote.method.manual_help"), widget.StyleSecondary)
+		chosen = 1
 	}
-	return widget.Column(theme.Gap, labelledChoice(i18n.T("vote.desk.method"), labels, chosen, func(i int) {
+
+	return labelledChoice(i18n.T("vote.desk.method"), labels, chosen, func(i int) {
 		v.form.IsManual = i == 1
 		v.rebuild()
-	}), detail)
+	})
+}
+
+// disclosureSection chooses when the choices of an open vote on devices become visible.
+func (v *voteForm) disclosureSection() fyne.CanvasObject {
+	help := widget.NewText(i18n.T("vote.desk.mode_help."+string(v.form.Mode)), widget.StyleSecondary)
+	if v.form.Mode == poll.Secret {
+		return help
+	}
+
+	all := []poll.Mode{poll.NamesShownLive, poll.NamesShownAfterResult}
+	labels := []string{i18n.T("vote.desk.names_live"), i18n.T("vote.desk.names_after")}
+	choice := labelledChoice(i18n.T("vote.desk.names"), labels, slices.Index(all, v.form.Mode), func(i int) { v.setMode(all[i]) })
+	return widget.Column(4, choice, help)
 }
 
 // timeLimitSection offers the standard time limits, plus the current one if it differs.
@@ -222,16 +269,19 @@ func (v *voteForm) timeLimitSection() fyne.CanvasObject {
 	}
 	labels := []string{i18n.T("vote.desk.no_limit")}
 	for _, s := range all[1:] {
-		if s%60 == 0 {
-			labels = append(labels, i18n.T("vote.desk.minutes", s/60))
-		} else {
-			labels = append(labels, i18n.FormatDuration(time.Duration(s)*time.Second))
-		}
+		labels = append(labels, timeLimitLabel(s))
 	}
 	return labelledChoice(i18n.T("vote.desk.limit"), labels, slices.Index(all, v.form.TimeLimitSeconds), func(i int) {
 		v.form.TimeLimitSeconds = all[i]
 		v.rebuild()
 	})
+}
+
+func timeLimitLabel(seconds int) string {
+	if seconds%60 == 0 {
+		return i18n.T("vote.desk.minutes", seconds/60)
+	}
+	return i18n.FormatDuration(time.Duration(seconds) * time.Second)
 }
 
 // save validates the form and prepares the vote.
@@ -242,10 +292,6 @@ func (v *voteForm) save() {
 		v.questionField.SetError(i18n.T("desk.needed"))
 		pane.Focus(v.questionField, v.questionField.Focusable())
 		v.page.Refresh()
-		return
-	}
-	if f.EffectiveKind() == "" {
-		v.showError(i18n.T("vote.desk.need_kind"))
 		return
 	}
 	f.Options = nil

@@ -4,9 +4,12 @@ import (
 	"fmt"
 	"reflect"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/dropdown"
@@ -17,6 +20,7 @@ import (
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 )
 
 // testItem returns the agenda item whose votes are prepared.
@@ -67,13 +71,14 @@ func tapCard(t *testing.T, c fyne.Canvas, title string) {
 	t.Fatalf("no card %q", title)
 }
 
-// submitForm opens the vote form, calls the fill function to enter values, and saves the form. It returns the values
+// submitForm opens all settings of the vote form, calls the fill function to enter values, and saves the form. It returns the values
 // that the form sent.
 func submitForm(t *testing.T, f votes.VoteForm, fill func(c fyne.Canvas)) (sent []votes.VoteForm, actions *fakeVotePanelActions, c fyne.Canvas) {
 	t.Helper()
 	actions = &fakeVotePanelActions{view: votesView()}
 	d, canvas := showSecretaryPanel(t, actions, lightTheme, tabletSize)
 	d.openForm("v1", f)
+	tapButton(t, canvas, "vote.desk.more")
 	fill(canvas)
 	tapButton(t, canvas, "common.save")
 	return actions.savedForms, actions, canvas
@@ -99,11 +104,9 @@ func TestVoteFormOffersEverySetting(t *testing.T) {
 		{"about a document", resolutionForm(), func(c fyne.Canvas) { pickFromList(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết") },
 			func(f *votes.VoteForm) { f.Document = "d2" }},
 		{"other answers", resolutionForm(), func(c fyne.Canvas) {
-			tapButton(t, c, "vote.desk.more")
 			tapLabel(t, c, "Đồng ý / Không đồng ý / Phiếu trắng")
 		}, func(f *votes.VoteForm) { f.Settings.AnswerSetName = poll.AnswerSetCouncil }},
 		{"named people", resolutionForm(), func(c fyne.Canvas) {
-			tapButton(t, c, "vote.desk.more")
 			tapButton(t, c, "vote.electors.named")
 			tapCard(t, c, sampleNames[0])
 			tapCard(t, c, sampleNames[3])
@@ -113,7 +116,6 @@ func TestVoteFormOffersEverySetting(t *testing.T) {
 			f.Settings.Electors, f.Settings.NamedVoters = meeting.NamedElectors, []meeting.PersonID{"p3", "p4"}
 		}},
 		{"switches", resolutionForm(), func(c fyne.Canvas) {
-			tapButton(t, c, "vote.desk.more")
 			for _, key := range []string{"vote.desk.changes", "vote.desk.remarks", "vote.desk.late", "vote.desk.auto_close"} {
 				tapButton(t, c, key)
 			}
@@ -121,16 +123,17 @@ func TestVoteFormOffersEverySetting(t *testing.T) {
 			f.Settings.AllowChanges, f.Settings.AllowRemarks, f.Settings.AllowLateVoters, f.Settings.AutoClose = false, true, false, true
 		}},
 		{"time, without waiting", resolutionForm(), func(c fyne.Canvas) {
-			tapButton(t, c, "vote.desk.more")
 			tapLabel(t, c, i18n.T("vote.desk.minutes", 3))
 			tapButton(t, c, "vote.desk.hold")
 		}, func(f *votes.VoteForm) { f.TimeLimitSeconds, f.Settings.WaitForDisconnected = 180, false }},
 		{"in secret", resolutionForm(), func(c fyne.Canvas) { tapButton(t, c, "vote.mode.secret") },
 			func(f *votes.VoteForm) { f.Mode, f.Settings.AllowChanges = poll.Secret, false }},
-		{"in secret and back", resolutionForm(), func(c fyne.Canvas) { tapButton(t, c, "vote.mode.secret"); tapButton(t, c, "vote.mode.after") },
-			func(f *votes.VoteForm) { f.Mode = poll.NamesShownAfterResult }},
+		{"in secret and back", resolutionForm(), func(c fyne.Canvas) {
+			tapButton(t, c, "vote.mode.secret")
+			tapButton(t, c, "vote.mode.live")
+			tapButton(t, c, "vote.desk.names_after")
+		}, func(f *votes.VoteForm) { f.Mode = poll.NamesShownAfterResult }},
 		{"another kind keeps the people", resolutionForm(), func(c fyne.Canvas) {
-			tapButton(t, c, "vote.desk.more")
 			tapButton(t, c, "vote.electors.named")
 			tapCard(t, c, sampleNames[1])
 			pickFromList(t, c, "vote.template.resolution", "vote.template.straw")
@@ -166,7 +169,6 @@ func TestVoteFormValidation(t *testing.T) {
 			findFieldByLabel(t, c, "vote.desk.page").SetText("ba")
 		}},
 		{"nobody who votes", i18n.T("vote.desk.need_elector"), func(c fyne.Canvas) {
-			tapButton(t, c, "vote.desk.more")
 			tapButton(t, c, "vote.electors.named")
 		}},
 	} {
@@ -183,7 +185,6 @@ func TestVoteFormValidation(t *testing.T) {
 func TestSecretVoteFormHidesSettingsThatRevealVoters(t *testing.T) {
 	_, _, canvas := submitForm(t, resolutionForm(), func(c fyne.Canvas) {
 		tapButton(t, c, "vote.mode.secret")
-		tapButton(t, c, "vote.desk.more")
 		for _, key := range []string{"vote.desk.changes", "vote.desk.remarks", "vote.desk.hold"} {
 			for _, b := range findAll[*widget.Button](c) {
 				if b.Label() == i18n.T(key) {
@@ -219,15 +220,102 @@ func TestOpenVoteFormFollowsDocumentsThatArrive(t *testing.T) {
 	item.Documents = nil
 	d.Refresh(d.meetingID, item)
 	tapButton(t, canvas, "vote.desk.add")
-	tapButton(t, canvas, "vote.kind.adoption")
-	if got := arrive(all[1]); got != all[1].ID {
-		t.Fatalf("the vote is about %q, want the draft", got)
+	if got := arrive(all[1]); got != all[1].ID || d.lastForm.form.Kind != meeting.Adoption {
+		t.Fatalf("the vote is about %q, want the adoption of the draft", got)
 	}
+	tapButton(t, canvas, "vote.desk.more")
 	pickFromList(t, canvas, all[1].Title, i18n.T("vote.desk.no_document"))
 	if got := arrive(all...); got != "" {
 		t.Errorf("another upload replaced the user's choice with %q", got)
 	}
 	pickFromList(t, canvas, i18n.T("vote.desk.no_document"), all[0].Title)
+}
+
+func TestNewVoteShowsThreeFields(t *testing.T) {
+	_, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView(), rules: committeeRules()}, lightTheme, tabletSize)
+	tapButton(t, canvas, "vote.desk.add")
+
+	if fields, lists := findAll[*input.TextField](canvas), findAll[*dropdown.DropDown](canvas); len(fields) != 1 || len(lists) != 0 {
+		t.Errorf("%d text fields and %d drop-downs", len(fields), len(lists))
+	}
+	for key, want := range map[string]bool{
+		"vote.desk.mode": true, "vote.desk.method": true, "vote.kind.adoption": true,
+		"vote.desk.kind": false, "vote.desk.limit": false, "vote.desk.electors": false, "vote.without_body": false,
+	} {
+		if showsText(canvas, i18n.T(key)) != want {
+			t.Errorf("shows %q: want %t", i18n.T(key), want)
+		}
+	}
+}
+
+func TestNewVoteFollowsItsItemAndBody(t *testing.T) {
+	adoption := preparedVoteRow()
+	adoption.Kind = meeting.Adoption
+	council := votesView()
+	council.IsCouncil = true
+	rules := committeeRules()
+	special := rules.CustomRules[0].Rule
+	special.ID = "r-2"
+	special.Need = roster.Fraction{Num: 2, Den: 3}
+	rules.CustomRules = append(rules.CustomRules, admin.RuleRowOf(special))
+
+	for name, c := range map[string]struct {
+		view      votes.VoteListView
+		item      meeting.ItemKind
+		documents int
+		kind      meeting.VoteKind
+		document  meeting.DocumentID
+	}{
+		"a draft resolution":    {votesView(), meeting.ItemDecide, 2, meeting.Adoption, "d2"},
+		"its second vote":       {votesView(adoption), meeting.ItemDecide, 2, meeting.Approval, ""},
+		"a report":              {votesView(), meeting.ItemReport, 1, meeting.Approval, ""},
+		"the opening":           {council, meeting.ItemOther, 0, meeting.Procedural, ""},
+		"a decision by council": {council, meeting.ItemDecide, 0, meeting.Adoption, ""},
+	} {
+		o := &fakeVotePanelActions{view: c.view, rules: rules}
+		d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
+		item := testItem()
+		item.Kind = c.item
+		item.Documents = item.Documents[:c.documents]
+		d.Refresh(d.meetingID, item)
+
+		tapButton(t, canvas, "vote.desk.add")
+		findAll[*input.TextField](canvas)[0].SetText("Thông qua")
+		tapButton(t, canvas, "common.save")
+		if f := o.savedForms; len(f) != 1 || f[0].Kind != c.kind || f[0].Document != c.document || f[0].Rule != "r-1" {
+			t.Errorf("%s: saved %+v", name, f)
+		}
+	}
+}
+
+func TestVoteWithoutABodyWarnsFirst(t *testing.T) {
+	warning := i18n.T("vote.without_body")
+	view := votesView()
+	view.LacksBody = true
+	_, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: view}, lightTheme, tabletSize)
+	if tapButton(t, canvas, "vote.desk.add"); !showsText(canvas, warning) {
+		t.Error("the form does not warn")
+	}
+
+	for key, change := range map[string]func(*votes.VoteRow){
+		"vote.chair.open": func(r *votes.VoteRow) { r.CanOpen = true },
+		"vote.chair.pose": func(r *votes.VoteRow) { r.CanShowQuestion, r.IsManual = true, true },
+		"vote.ahead.send": func(r *votes.VoteRow) { r.CanOpen, r.IsWrittenOpinion = true, true },
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			row := voteRow(change)
+			row.DecidesWithoutBody = true
+			o := &fakeVotePanelActions{view: votesView(row)}
+			c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
+			c.OpenVotePage(row.VoteRef)
+			time.Sleep(widget.DoubleTapGuardDelay)
+
+			tapButton(t, canvas, key)
+			if len(o.calls) > 0 || canvas.Overlays().Top() == nil || !showsText(canvas, warning) {
+				t.Errorf("%s: sent %v without a question", key, o.calls)
+			}
+		})
+	}
 }
 
 func findFieldByLabel(t *testing.T, c fyne.Canvas, key string) *input.TextField {
@@ -275,8 +363,14 @@ func TestVoteFormScreenshots(t *testing.T) {
 		{"form-more", chosen, portraitSize, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") }},
 		{"form-more-phone", chosen, fyne.NewSize(360, 2400), i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") }},
 		{"form-more-200-dark", chosen, fyne.NewSize(1280, 2600), i18n.Vietnamese, theme.Options{Mode: theme.Dark, Scale: 2}, func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") }},
-		{"form-kinds", about, portraitSize, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapCard(t, c, i18n.T("vote.template.resolution")) }},
-		{"form-documents-phone", about, phoneSize, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapCard(t, c, testItem().Documents[0].Title) }},
+		{"form-kinds", about, portraitSize, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) {
+			tapButton(t, c, "vote.desk.more")
+			uitest.TapText(c, i18n.T("vote.template.resolution"))
+		}},
+		{"form-documents-phone", about, phoneSize, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) {
+			tapButton(t, c, "vote.desk.more")
+			tapCard(t, c, testItem().Documents[0].Title)
+		}},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView()}, o, size)
