@@ -3,6 +3,7 @@ package reportscreen
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -20,6 +21,7 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
@@ -249,7 +251,7 @@ func (c clickCounter) comeBackAs(person meeting.PersonID) {
 func TestClicksFromClosingToIssued(t *testing.T) {
 	paths := map[string]func(c clickCounter){
 		"digital": func(c clickCounter) {
-			c.click("issuing.approve", "issuing.sign")
+			c.click("issuing.approve", "issuing.approve", "issuing.sign")
 			c.signWithToken("sign.sign", official.ChairSigner)
 			c.comeBackAs(secretaryID)
 			c.click("issuing.sign")
@@ -258,7 +260,7 @@ func TestClicksFromClosingToIssued(t *testing.T) {
 			c.signWithToken("sign.seal", official.Seal)
 		},
 		"paper": func(c clickCounter) {
-			c.click("issuing.approve")
+			c.click("issuing.approve", "issuing.approve")
 			c.comeBackAs(secretaryID)
 			c.click("issuing.sign_on_paper", "issuing.number", "issuing.download", "issuing.attach_scan")
 		},
@@ -275,8 +277,8 @@ func TestClicksFromClosingToIssued(t *testing.T) {
 					t.Errorf("the minutes are not issued with number and e-mail: %+v", v)
 				}
 				t.Logf("secretary: %d clicks, chair: %d", c.clicks[secretaryID], c.clicks[chairID])
-				if c.clicks[secretaryID] > 15 || c.clicks[chairID] > 4 {
-					t.Error("want at most 15 clicks for the secretary and 4 for the chair")
+				if c.clicks[secretaryID] > 15 || c.clicks[chairID] > 5 {
+					t.Error("want at most 15 clicks for the secretary and 5 for the chair")
 				}
 			})
 		}
@@ -323,6 +325,35 @@ func TestApprovingNeedsTheCurrentPDFAndTheServer(t *testing.T) {
 	}
 }
 
+func TestApprovingAsksFirst(t *testing.T) {
+	s := startOnMinutes(t, fakeAfter(chairID, submitted))
+	press(s, "issuing.approve")
+	isExplained := slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(e uitest.Element) bool {
+		return strings.Contains(e.Text, i18n.T("issuing.approve_help")) && strings.Contains(e.Text, i18n.T("reports.kind.minutes"))
+	})
+	if !isExplained {
+		t.Error("no dialog says what will be frozen")
+	}
+
+	s.TapDialogButton(i18n.T("common.cancel"))
+	if latestMinutes(s).State != official.Submitted {
+		t.Error("the minutes were approved without a yes")
+	}
+}
+
+func TestConfirmationDoesNotApproveALaterFile(t *testing.T) {
+	s := startOnMinutes(t, fakeAfter(chairID, submitted))
+	press(s, "issuing.approve")
+	s.Fake.Official.Text = "edited"
+	advance(&s.Fake.Official, submitted)
+	s.Update()
+
+	s.TapDialogButton(i18n.T("issuing.approve"))
+	if latestMinutes(s).State != official.Submitted {
+		t.Error("a file that arrived behind the dialog was approved")
+	}
+}
+
 func TestChairIsToldWhenTheFileIsReplaced(t *testing.T) {
 	s := startOnMinutes(t, fakeAfter(chairID, submitted))
 	s.Fake.Official.Text = "edited"
@@ -330,7 +361,7 @@ func TestChairIsToldWhenTheFileIsReplaced(t *testing.T) {
 	advance(&s.Fake.Official, submitted)
 	s.Update()
 	expectText(s, i18n.T("issuing.file_replaced"))
-	press(s, "issuing.approve")
+	press(s, "issuing.approve", "issuing.approve")
 	if v := latestMinutes(s); v.State != official.Approved || v.File.Hash != s.Fake.Doc.ContentHash {
 		t.Errorf("approved %+v, but showed %s", v, s.Fake.Doc.ContentHash)
 	}

@@ -205,10 +205,18 @@ func (v *document) submit() {
 
 func (v *document) requestComments() { v.beforeSubmitting(v.openDeadlineForm) }
 
-// approve reads the target before startRequest updates the view model, so that it names the file on the screen.
+// approve asks first, because approving freezes the text. It reads the target at once, so that the answer applies to the
+// file that was on the screen, even if another version arrives meanwhile.
 func (v *document) approve() {
 	t := v.view.Target
-	v.Official.Approve(t, v.startRequest("issuing.busy"))
+	name := i18n.JoinWithDots(v.Title(), v.view.MeetingTitle)
+	question := widget.Confirmation{
+		Title:    i18n.T("issuing.approve_ask"),
+		HelpText: i18n.Join("\n\n", name, i18n.T("issuing.approve_help"), v.includedConclusionsText()),
+		YesLabel: i18n.T("issuing.approve"),
+		NoLabel:  i18n.T("common.cancel"),
+	}
+	v.Shell.Confirm(question, func() { v.Official.Approve(t, v.startRequest("issuing.busy")) })
 }
 
 func (v *document) sign() {

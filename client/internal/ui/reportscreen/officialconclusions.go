@@ -8,13 +8,21 @@ import (
 	"phonghop/shared/domain/official"
 )
 
-// buildConclusionsBanner tells a chair which conclusions the approval includes.
-func (v *document) buildConclusionsBanner() []fyne.CanvasObject {
+// includedConclusionsText tells a chair which conclusions the approval includes. It is "" if there are none.
+func (v *document) includedConclusionsText() string {
 	numbers := v.view.UnapprovedItemNumbers()
 	if len(numbers) == 0 || v.view.Step != official.StepApprove {
+		return ""
+	}
+	return i18n.T("issuing.approves_conclusions", i18n.Join(", ", numbers...))
+}
+
+func (v *document) buildConclusionsBanner() []fyne.CanvasObject {
+	text := v.includedConclusionsText()
+	if text == "" {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("issuing.approves_conclusions", i18n.Join(", ", numbers...)), "", nil)}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, text, "", nil)}
 }
 
 // buildOpenConclusions lists the conclusions that can still be written or changed before the text is frozen.
