@@ -28,9 +28,6 @@ import (
 // choices are the answers to every question, in the order of poll.Ballot.Marks.
 var choices = poll.StandardAnswers(poll.AnswerSetOpinion, true)
 
-// remarkLabelKeys holds the label of the text field for each choice.
-var remarkLabelKeys = map[poll.Side]string{poll.For: "consultation.remark_for", poll.Against: "consultation.remark_against", poll.Neutral: "consultation.remark_other"}
-
 // answerForm is the part of the page in which the user answers.
 type answerForm struct {
 	page *page
@@ -41,7 +38,7 @@ type answerForm struct {
 	savedState *input.TextField // never shown; it puts marks and file into the draft
 	file       secretariat.AnswerFile
 	fileUpload admin.Upload // for its warnings
-	problem    string       // why the answer was not sent
+	problem    string       // why the answer was last not sent
 }
 
 // newAnswerForm starts from an earlier answer, which may be zero. The text, choices and file are saved as a draft. Sending does
@@ -49,7 +46,7 @@ type answerForm struct {
 func newAnswerForm(v *page, earlier secretariat.Answer) *answerForm {
 	f := &answerForm{page: v, file: earlier.File}
 	for n := range v.view.Questions {
-		field, mark := input.NewTextArea("", "", 3), -1
+		field, mark := input.NewTextArea("", "", 2), -1
 		if field.OnCancelled = v.Shell.GoBack; n < len(earlier.Ballots) {
 			mark = earlier.Ballots[n].Marks[0]
 			field.SetText(earlier.Ballots[n].Remark)
@@ -72,32 +69,28 @@ func (f *answerForm) model() any {
 	if f == nil {
 		return nil
 	}
-	return []any{slices.Clone(f.marks), f.file, f.problem}
+	return []any{slices.Clone(f.marks), f.file}
 }
 
 func (f *answerForm) change(apply func()) {
-	f.problem = ""
+	f.page.Shell.HideToastWithText(f.problem)
 	apply()
 	f.saveState()
 	f.page.Shell.Update()
 }
 
+// build returns the questions. Each always has its text field, so that no choice moves the next question.
 func (f *answerForm) build() []fyne.CanvasObject {
 	v := f.page
 	out := []fyne.CanvasObject{heading(i18n.T("consultation.questions"))}
-	if !v.view.AcceptsAnswers {
-		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T("consultation.too_late_help"), "", nil))
-	}
 	var labels []string
 	for _, option := range choices {
 		labels = append(labels, option.LabelPhrase().Render(i18n.T))
 	}
 	for n, q := range v.view.Questions {
 		out = append(out, questionText(n, q), input.NewChoice(labels, f.marks[n], func(i int) { f.change(func() { f.marks[n] = i }) }))
-		if f.marks[n] >= 0 {
-			f.remarks[n].SetLabel(i18n.T(remarkLabelKeys[choices[f.marks[n]].Side]))
-			out = append(out, f.remarks[n])
-		}
+		f.remarks[n].SetLabel(i18n.T("consultation.remark"))
+		out = append(out, f.remarks[n])
 	}
 	return append(out, f.buildFile()...)
 }
@@ -144,15 +137,6 @@ func (f *answerForm) buttons() []fyne.CanvasObject {
 	return buttons
 }
 
-// withProblem shows below body why the answer was not sent. f may be nil.
-func (f *answerForm) withProblem(body fyne.CanvasObject) fyne.CanvasObject {
-	if f == nil || f.problem == "" {
-		return body
-	}
-	banner := widget.NewBanner(widget.BannerError, f.problem, "", nil)
-	return widget.NewTopMiddleBottomLayout(nil, body, pane.BannerStack([]fyne.CanvasObject{banner}))
-}
-
 // ballots returns the answer, or what is missing from it. It scrolls to a missing text.
 func (f *answerForm) ballots() (ballots []poll.Ballot, problem string) {
 	total := 0
@@ -178,16 +162,21 @@ func (f *answerForm) ballots() (ballots []poll.Ballot, problem string) {
 
 func (f *answerForm) send() {
 	v := f.page
-	f.change(func() {
-		var ballots []poll.Ballot
-		if ballots, f.problem = f.ballots(); f.problem != "" {
-			return
-		}
+	ballots, problem := f.ballots()
+	if problem == "" {
 		// With Late, an answer that reaches the server after the end is passed to the secretaries instead of refused.
-		if err := v.Commands.Submit(v.id, meeting.AnswerConsultation{Ballots: ballots, File: f.file, Late: true}); err != nil {
-			f.problem = i18n.ErrorMessage(err)
-			return
+		err := v.Commands.Submit(v.id, meeting.AnswerConsultation{Ballots: ballots, File: f.file, Late: true})
+		if err != nil {
+			problem = i18n.ErrorMessage(err)
 		}
+	}
+	if problem != "" {
+		f.problem = problem
+		v.Shell.ShowError(problem)
+		return
+	}
+
+	f.change(func() {
 		v.form = nil
 		v.scroll.ScrollToTop() // where the banner says whether the server has it
 	})

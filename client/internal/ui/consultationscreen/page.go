@@ -100,12 +100,20 @@ func (v *page) Draw() fyne.CanvasObject {
 	if !v.view.Loaded {
 		return v.Shell.ActionPage(h, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildPlaceholder()))
 	}
-	objects := slices.Concat(v.buildHeader(), v.buildStateBanners(), v.official.Draw(), v.buildDocuments("consultation.documents", v.view.Documents))
+
+	objects := v.buildHeader()
+	documents := v.buildDocuments("consultation.documents", v.view.Documents)
+	notices := v.Shell.StatusBanners(v.view.Status)
 	if v.form != nil {
-		objects, h.Actions = append(objects, v.form.build()...), v.form.buttons()
+		// Whatever can appear while the user answers lies over the questions, or follows them.
+		objects = slices.Concat(objects, documents, v.form.build(), v.buildSecretaryHelp(), v.official.Draw())
+		notices = append(notices, v.buildFormNotices()...)
+		h.Actions = v.form.buttons()
 	} else {
-		objects = slices.Concat(objects, v.buildQuestions(), v.buildOwnAnswers(), v.buildDocuments("consultation.answer_files", v.view.AnswerDocuments))
+		objects = slices.Concat(objects, v.buildSecretaryHelp(), v.buildStateBanners(), v.official.Draw(), documents,
+			v.buildQuestions(), v.buildOwnAnswers(), v.buildDocuments("consultation.answer_files", v.view.AnswerDocuments))
 	}
+
 	if v.Shell.ShowsTables() {
 		const minMainWidth, membersWidth = 480, 600
 		h.Title, h.Context, h.Chip = v.view.Title, v.Title(), v.stageChip()
@@ -114,8 +122,18 @@ func (v *page) Draw() fyne.CanvasObject {
 		title := []fyne.CanvasObject{widget.NewWrappingRow(8, v.stageChip()), widget.NewText(v.view.Title, widget.StyleHeading)}
 		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, slices.Concat(title, objects, v.buildMembers())...)
 	}
-	body := widget.WithNotices(v.scroll, pane.BannerStack(v.Shell.StatusBanners(v.view.Status)))
-	return v.Shell.ActionPage(h, v.form.withProblem(body))
+	return v.Shell.ActionPage(h, widget.WithNotices(v.scroll, pane.BannerStack(notices)))
+}
+
+// buildFormNotices returns what a user who is writing an answer must know about the state.
+func (v *page) buildFormNotices() []fyne.CanvasObject {
+	switch c := v.view; {
+	case !c.AcceptsAnswers:
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("consultation.too_late_help"), "", nil)}
+	case c.IsUnsent || len(c.Answer.Ballots) == 0:
+		return v.buildStateBanners()
+	}
+	return nil
 }
 
 func (v *page) buildPlaceholder() fyne.CanvasObject {
@@ -153,14 +171,19 @@ func (v *page) buildHeader() (out []fyne.CanvasObject) {
 	if c.TakenOverBy != "" {
 		out = append(out, secondaryText(i18n.T("takeover.told", c.TakenOverBy, datefmt.Date(c.TakenOverAt.Local()))))
 	}
+	if c.Note != "" {
+		out = append(out, pane.Paragraphs(c.Note, widget.StyleBody))
+	}
+	return out
+}
+
+func (v *page) buildSecretaryHelp() (out []fyne.CanvasObject) {
+	c := v.view
 	if c.IsSecretary && c.Stage == meeting.StageOpen {
 		out = append(out, secondaryText(i18n.T("consultation.letter_help")))
 	}
 	if c.IsSecretary && c.Stage == meeting.StageClosed && c.ReportedIn == "" {
 		out = append(out, secondaryText(i18n.T("consultation.report_help")))
-	}
-	if c.Note != "" {
-		out = append(out, pane.Paragraphs(c.Note, widget.StyleBody))
 	}
 	return out
 }

@@ -74,7 +74,7 @@ type Shell struct {
 	toastHasAction      bool
 	toastText           string
 	awaitedConfirmation *string         // see ShowSent
-	layers              *fyne.Container // the frame, the summary of notices, the tooltip and the ballot overlay
+	layers              *fyne.Container // the frame, the summary of notices, the tooltip and the collapsed ballot
 	promptColumn        *fyne.Container // the footer and the prompts
 	prompts             []func()        // each updates one prompt
 	unencryptedWarning  *widget.Banner  // nil if the connection is encrypted
@@ -214,7 +214,7 @@ func (s *Shell) ScheduleUpdate() {
 // ShowCommandResult shows a toast for an error, unless it is nil, and updates the screen.
 func (s *Shell) ShowCommandResult(err error) {
 	if err != nil {
-		s.showToast(widget.BannerError, i18n.ErrorMessage(err), "", nil)
+		s.ShowError(i18n.ErrorMessage(err))
 	}
 	s.Update()
 }

@@ -22,6 +22,9 @@ const (
 // ShowToast shows a temporary hint or warning over the screen, replacing the previous toast.
 func (s *Shell) ShowToast(text string) { s.showToast(widget.BannerInfo, text, "", nil) }
 
+// ShowError shows a toast that says why an action of the user has failed.
+func (s *Shell) ShowError(text string) { s.showToast(widget.BannerError, text, "", nil) }
+
 // ShowSuccess shows a toast that confirms what the user has done.
 func (s *Shell) ShowSuccess(text string) { s.showToast(widget.BannerSuccess, text, "", nil) }
 
@@ -87,7 +90,11 @@ func (s *Shell) showToast(kind widget.BannerKind, text, actionLabel string, acti
 	}
 	s.toastTimer = time.AfterFunc(duration, func() {
 		mainthread.Do(func() {
-			if s.toast.Message() == banner && !s.IsClosed() {
+			switch {
+			case s.toast.Message() != banner || s.IsClosed():
+			case kind == widget.BannerError && s.IsBallotOpen():
+				s.toastTimer.Reset(duration) // the ballot hides it
+			default:
 				s.HideToast()
 			}
 		})
