@@ -1,12 +1,14 @@
 package phonghop_test
 
 import (
+	"bytes"
 	"go/ast"
 	"go/parser"
 	"go/token"
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -55,6 +57,21 @@ func uiSources(t *testing.T) map[string][][]byte {
 		t.Fatalf("found %d UI packages: %v", len(sources), err)
 	}
 	return sources
+}
+
+// The order of layers holds only if nothing goes around package layer.
+func TestOnlyPackageLayerUsesOverlays(t *testing.T) {
+	allowed := []string{"layer", "uitest", "screentest", "desktest"}
+	for dir, files := range uiSources(t) {
+		if slices.Contains(allowed, path.Base(dir)) {
+			continue
+		}
+		for _, call := range []string{".Overlays()", "PopUp(", "PopUpMenu(", "PopUpAt", "PopUpMenuAt"} {
+			if slices.ContainsFunc(files, func(data []byte) bool { return bytes.Contains(data, []byte(call)) }) {
+				t.Errorf("%s uses %s; use package kit/layer", dir, call)
+			}
+		}
+	}
 }
 
 func TestUIInterfacesAreSmall(t *testing.T) {

@@ -78,7 +78,7 @@ func (a *App) SaveScreen() {
 // is none, or if the device does not keep its file.
 func (a *App) storablePage() (view *pageview.PageView, hash string) {
 	r, ok := a.Shell.TopView().(*readerscreen.Page)
-	if !ok || a.Shell.IsBallotShown() || a.Shell.Window.Canvas().Overlays().Top() != nil || a.Shell.Host.Stack.Depth() > 0 {
+	if !ok || a.Shell.IsBallotShown() || a.Shell.IsCovered() || a.Shell.Host.Stack.Depth() > 0 {
 		return nil, ""
 	}
 	if v := a.reader.View(r.MeetingID()); r.ShowsOnlyPage() && !v.ItemRow.Restricted && !v.Document.Handling.IsConfidential() {

@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/platform/osfile"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/layer"
 	"phonghop/client/internal/ui/kit/mainthread"
 )
 
@@ -104,9 +105,10 @@ func (d FileDialogs) choose(request osfile.Dialog, onChosen func(paths []string)
 		}
 		onChosen(paths)
 	}
+	showBuiltin := layer.KeepLevel(func() { d.showBuiltinDialog(request, remember) })
 	switch {
 	case !osfile.HasDialogs():
-		d.showBuiltinDialog(request, remember)
+		showBuiltin()
 	case systemDialogIsOpen: // not every system blocks the window behind its dialog
 		onChosen(nil)
 	default:
@@ -116,7 +118,7 @@ func (d FileDialogs) choose(request osfile.Dialog, onChosen func(paths []string)
 			mainthread.Do(func() {
 				systemDialogIsOpen = false
 				if err != nil && !errors.Is(err, osfile.ErrCancelled) {
-					d.showBuiltinDialog(request, remember)
+					showBuiltin()
 					return
 				}
 				remember(paths)

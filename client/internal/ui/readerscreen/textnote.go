@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/layer"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -61,7 +62,7 @@ func (p *annotator) restoreNoteDraft() {
 	}
 	mainthread.Do(func() { // defer until the current draw has finished
 		if (r.Shell.TopView() == shell.View(r) || r.isIndependent() && p.ctx.Err() == nil && !r.readerView.IsReadOnly) &&
-			r.Shell.Window.Canvas().Overlays().Top() == nil {
+			layer.Top(r.Shell.Window.Canvas()) != layer.Dialog {
 			p.editNote(n)
 		}
 	})

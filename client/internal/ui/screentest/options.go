@@ -40,8 +40,6 @@ func (*FakeBallotOverlay) PlaceBanner(fyne.CanvasObject, func()) {}
 
 func (*FakeBallotOverlay) IsModal() bool { return false }
 
-func (*FakeBallotOverlay) Back() bool { return false }
-
 func (o *FakeBallotOverlay) HasUnsentInput() bool { return o.ReportsUnsentInput }
 
 func (*FakeBallotOverlay) Close() {}

@@ -5,13 +5,12 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/ui/kit/widget"
 )
 
-// BallotOverlay covers all screens while a vote needs the user's input.
+// BallotOverlay covers all screens, at layer.Ballot, while a vote needs the user's input.
 type BallotOverlay interface {
-	// Object returns the overlay's canvas object. It is called only once. While there is no vote to show, the object
-	// must be empty instead of hidden.
+	// Object returns the holder of the collapsed overlay. It is called only once. While there is no vote to show, the
+	// object must be empty instead of hidden.
 	Object() fyne.CanvasObject
 	// Open shows a vote that the user selected. This is either a vote that asks for the user's opinion or the result of
 	// a finished vote.
@@ -25,8 +24,6 @@ type BallotOverlay interface {
 	IsShown() bool
 	// IsModal reports whether the overlay covers the screens and receives key events.
 	IsModal() bool
-	// Back goes one step back within the overlay and reports whether there was a step.
-	Back() bool
 	// HasUnsentInput reports whether there is unsent input, which would be lost on sign-out.
 	HasUnsentInput() bool
 	// Close discards the state of the overlay.
@@ -48,15 +45,8 @@ func (s *Shell) refreshBallot() {
 	if s.ballotOverlay == nil || s.signInStage != device.StageSignedIn {
 		return
 	}
-	before := s.IsBallotOpen()
 	s.ballotOverlay.Refresh()
 	s.toast.AvoidControls()
-	if s.IsBallotOpen() && !before {
-		s.Window.Canvas().Unfocus() // the covered screen must not receive keys
-		if menu, ok := s.Window.Canvas().Overlays().Top().(*widget.Dialog); ok && menu.IsSheet() {
-			menu.Hide() // other dialogs may hold typed text
-		}
-	}
 }
 
 // OpenVote opens a vote in the ballot overlay, if there is an overlay.
@@ -66,7 +56,4 @@ func (s *Shell) OpenVote(vote agenda.VoteRef) {
 	}
 	s.ballotOverlay.Open(vote)
 	s.toast.AvoidControls()
-	if s.IsBallotOpen() {
-		s.Window.Canvas().Unfocus()
-	}
 }

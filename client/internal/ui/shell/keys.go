@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2/driver/mobile"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/layer"
 	"phonghop/client/internal/ui/kit/render"
 )
 
@@ -35,7 +36,7 @@ func (s *Shell) bindKeyboardHandlers() {
 	c.SetOnTypedKey(func(e *fyne.KeyEvent) {
 		render.NoteInput()
 		switch {
-		case c.Overlays().Top() != nil && e.Name != mobile.KeyBack:
+		case s.IsCovered() && e.Name != mobile.KeyBack:
 		case e.Name == fyne.KeyEscape, e.Name == mobile.KeyBack:
 			s.GoBack()
 		case !s.acceptsKeyboardInput():
@@ -71,7 +72,7 @@ func (s *Shell) bindKeyboardHandlers() {
 		if v, ok := s.keyReceiver().(HistoryNavigator); ok && s.acceptsKeyboardInput() && v.GoBackOrForward(false) {
 			return
 		}
-		if c.Overlays().Top() == nil {
+		if layer.Top(c) != layer.Dialog {
 			s.GoBack()
 		}
 	})
@@ -89,7 +90,7 @@ func bindShortcut[V any](s *Shell, shortcut fyne.Shortcut, do func(V)) {
 
 // acceptsKeyboardInput reports whether a view is shown and no ballot or dialog covers it.
 func (s *Shell) acceptsKeyboardInput() bool {
-	return len(s.viewStack) > 0 && !s.IsBallotOpen() && s.Window.Canvas().Overlays().Top() == nil
+	return len(s.viewStack) > 0 && !s.IsCovered()
 }
 
 // keyReceiver returns the console or the view that gets shortcuts, or nil if a page covers the view.

@@ -11,9 +11,9 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/layer"
 	"phonghop/client/internal/ui/kit/navigation"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/widget"
 )
 
 // View is one screen on the Shell's stack. The Shell redraws a view when the view's model changes. The view is
@@ -79,9 +79,7 @@ func (s *Shell) ResetToFirstView() {
 
 // resetStack replaces the stack with the first view of the current stage.
 func (s *Shell) resetStack() {
-	for _, overlay := range slices.Backward(slices.Clone(s.Window.Canvas().Overlays().List())) {
-		overlay.Hide() // a dialog must not stay over the lock screen
-	}
+	layer.CloseBelow(s.Window.Canvas(), layer.Lock)
 	s.HideToast() // it may name a task, or open a saved file
 	s.closeAllViews()
 	s.lastDrawnModel = nil
@@ -219,22 +217,15 @@ func (s *Shell) Redraw() {
 	s.Refresh()
 }
 
+// IsCovered reports whether a dialog, a menu or a ballot covers the screens.
+func (s *Shell) IsCovered() bool { return layer.Top(s.Window.Canvas()) != layer.Page }
+
 // GoBack goes one step back: out of a dialog, within the ballot, within the top view, or to the previous view.
 func (s *Shell) GoBack() { s.TryGoBack() }
 
 // TryGoBack is like GoBack, and reports whether there was a step.
 func (s *Shell) TryGoBack() bool {
-	c := s.Window.Canvas()
-	switch top := c.Overlays().Top().(type) {
-	case nil:
-	case *widget.Dialog:
-		c.OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyEscape}) // the dialog may first ask about unsaved text
-		return true
-	default:
-		top.Hide()
-		return true
-	}
-	if s.ballotOverlay != nil && s.ballotOverlay.Back() || s.Host.Stack.HandleEscape() || len(s.viewStack) > 0 && s.TopView().Back() {
+	if layer.Back(s.Window.Canvas()) || s.Host.Stack.HandleEscape() || len(s.viewStack) > 0 && s.TopView().Back() {
 		return true
 	}
 	hadPrevious := len(s.viewStack) > 1

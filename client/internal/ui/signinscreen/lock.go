@@ -22,13 +22,8 @@ type lockPage struct {
 	usesPassword bool
 }
 
-// NewLockPage returns the screen of the idle lock. It closes all dialogs, which would otherwise stay on top of it.
+// NewLockPage returns the screen of the idle lock.
 func (a *Area) NewLockPage() shell.View {
-	for overlays := a.Shell.Window.Canvas().Overlays(); overlays.Top() != nil; {
-		top := overlays.Top()
-		top.Hide()
-		overlays.Remove(top)
-	}
 	v := &lockPage{Area: a, scroll: pane.NewScroll(), usesPassword: a.Device.IdleLock().HasPassword}
 	v.pinPad = input.NewPINPad(v.unlock)
 	return v

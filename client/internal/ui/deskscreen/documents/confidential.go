@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/deskscreen/handling"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/layer"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -26,7 +27,7 @@ func (d *Section) announceSecrecyStamp() {
 		if u.SecrecyStamp == "" || slices.Contains(d.announcedStamps, u.ID) {
 			continue
 		}
-		if canvas := pane.CanvasOf(d.host.Stack.Object()); canvas == nil || canvas.Overlays().Top() != nil {
+		if canvas := pane.CanvasOf(d.host.Stack.Object()); canvas == nil || layer.Top(canvas) != layer.Page {
 			return // until a later refresh
 		}
 		d.announcedStamps = append(d.announcedStamps, u.ID)

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/layer"
 )
 
 // Screen identifies what a window shows. The focus moves to the title when the ID changes.
@@ -83,7 +84,7 @@ func (m *Mirror) Update() {
 	b := builder{childrenOf: m.options.ChildrenOf}
 	title := &Node{Description: Description{Role: RoleHeading, Level: 1, Name: cmp.Or(screen.Title, i18n.T("app.title"))}}
 	roots := append([]*Node{title}, b.walk([]fyne.CanvasObject{c.Content()}, placement{})...)
-	if top := c.Overlays().Top(); top != nil { // every overlay is modal
+	if top := layer.TopObject(c); top != nil { // every layer is modal
 		b.dialog = nil
 		if children := b.walk([]fyne.CanvasObject{top}, placement{}); b.dialog == nil {
 			b.setDialog(newNode(Description{Role: RoleDialog}, top, placement{}), children)

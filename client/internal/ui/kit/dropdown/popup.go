@@ -7,9 +7,9 @@ package dropdown
 
 import (
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/driver/mobile"
 	fynewidget "fyne.io/fyne/v2/widget"
 
+	"phonghop/client/internal/ui/kit/layer"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -34,11 +34,9 @@ type popup struct {
 	onKey    func(fyne.KeyName)
 	onClosed func() // may be nil
 
-	canvas         fyne.Canvas
-	anchorAt       fyne.Position
-	anchorSize     fyne.Size
-	previousOnKey  func(*fyne.KeyEvent)
-	previousOnRune func(rune)
+	canvas     fyne.Canvas
+	anchorAt   fyne.Position
+	anchorSize fyne.Size
 }
 
 func newPopup(header, content fyne.CanvasObject, minWidth float32) *popup {
@@ -54,23 +52,23 @@ func (p *popup) show(anchor fyne.CanvasObject) bool {
 	if c == nil {
 		return false
 	}
-	p.canvas, p.previousOnKey, p.previousOnRune = c, c.OnTypedKey(), c.OnTypedRune()
+	p.canvas = c
 	p.anchorAt, p.anchorSize = driver.AbsolutePositionForObject(anchor), anchor.Size()
-	if field, ok := c.Focused().(interface{ CloseKeyboard() }); ok {
-		field.CloseKeyboard() // in a browser, its HTML input would keep the keys
-	}
 	p.Resize(c.Size())
-	c.Overlays().Add(p)
-	c.SetOnTypedRune(nil)
-	c.SetOnTypedKey(func(e *fyne.KeyEvent) {
-		if e.Name == fyne.KeyEscape || e.Name == mobile.KeyBack {
-			p.close()
-			return
-		}
-		p.onKey(e.Name)
-	})
+	layer.Show(c, layer.Layer{Level: layer.Dialog, Object: p, OnKey: p.typedKey})
 	return true
 }
+
+func (p *popup) typedKey(e *fyne.KeyEvent) {
+	if e.Name == fyne.KeyEscape {
+		p.close()
+		return
+	}
+	p.onKey(e.Name)
+}
+
+// Hide closes the popup.
+func (p *popup) Hide() { p.close() }
 
 func (p *popup) close() {
 	c := p.canvas
@@ -78,13 +76,7 @@ func (p *popup) close() {
 		return
 	}
 	p.canvas = nil
-	c.Unfocus()
-	c.Overlays().Remove(p)
-	c.SetOnTypedKey(p.previousOnKey)
-	c.SetOnTypedRune(p.previousOnRune)
-	if field, ok := c.Focused().(interface{ OpenKeyboard() }); ok {
-		field.OpenKeyboard()
-	}
+	layer.Remove(c, p)
 	render.CallIfSet(p.onClosed)
 }
 

@@ -1,6 +1,7 @@
 package input
 
 import (
+	"cmp"
 	"fmt"
 	"image/color"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	fynetheme "fyne.io/fyne/v2/theme"
 	"golang.org/x/text/unicode/norm"
 
+	"phonghop/client/internal/ui/kit/layer"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/shared/notetext"
@@ -109,15 +111,18 @@ func (k *htmlInput) addListener(name string, f func(event js.Value)) {
 	}))
 }
 
-// OpenKeyboard places the HTML input over an entry that has the focus, unless it is there already. It runs on the main
-// goroutine.
+// OpenKeyboard places the HTML input over an entry that has the focus in the top layer, unless it is there already. It
+// runs on the main goroutine.
 func (l *textEntry) OpenKeyboard() {
 	k := htmlInputFor(l)
-	if k == nil || l.Disabled() || !l.hasFocus || k.entry == l && k.hasBrowserFocus() {
+	isInTopLayer := browserCanvas().Focused() == fyne.Focusable(l) // each layer has a focus of its own
+	if k == nil || l.Disabled() || !l.hasFocus || !isInTopLayer || k.entry == l && k.hasBrowserFocus() {
 		return
 	}
 	k.stop()
-	k.entry, k.imeComposing, k.pendingChangeCount, k.keyboardRequested = l, false, 0, false
+	k.entry = l
+	k.imeComposing = false
+	k.keyboardRequested = false
 	if !l.MultiLine {
 		kind := "text"
 		if l.Password {
@@ -171,9 +176,7 @@ func (k *htmlInput) onInput() {
 	k.pendingChangeCount++
 	mainthread.Do(func() {
 		k.pendingChangeCount--
-		if k.entry == l {
-			l.SetText(normalizeInput(text))
-		}
+		l.SetText(normalizeInput(text)) // also if a layer has covered the entry in the meantime
 	})
 }
 
@@ -269,7 +272,7 @@ type placement struct {
 	top, bottom float32
 }
 
-// locate returns an entry's placement, and whether it is shown. Fyne's AbsolutePositionForObject cannot
+// locate returns an entry's placement, and whether it is in the top layer. Fyne's AbsolutePositionForObject cannot
 // tell a removed object from one that has not been painted yet, which takes long on a slow tablet.
 func locate(entry *textEntry) (at placement, shown bool) {
 	c := browserCanvas()
@@ -299,7 +302,7 @@ func locate(entry *textEntry) (at placement, shown bool) {
 			}
 		}
 	}
-	search(append([]fyne.CanvasObject{c.Content()}, c.Overlays().List()...), whole)
+	search([]fyne.CanvasObject{cmp.Or(layer.TopObject(c), c.Content())}, whole)
 	return at, shown
 }
 

@@ -3,9 +3,9 @@ package widget
 import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
-	"fyne.io/fyne/v2/driver/mobile"
 	fynewidget "fyne.io/fyne/v2/widget"
 
+	"phonghop/client/internal/ui/kit/layer"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
@@ -29,15 +29,6 @@ type Dialog struct {
 	width      float32
 	canvas     fyne.Canvas
 	inputField fyne.Focusable // receives keyboard input
-	// previousOnKey and previousOnRune are the canvas's key handlers, restored when the dialog closes.
-	previousOnKey  func(*fyne.KeyEvent)
-	previousOnRune func(rune)
-}
-
-// keyboardOwner is a focused text entry, which opens the on-screen keyboard in a browser.
-type keyboardOwner interface {
-	OpenKeyboard()
-	CloseKeyboard()
 }
 
 // NewDialog creates a dialog around content with a maximum width at 100 % scale.
@@ -112,40 +103,39 @@ func (s *Dialog) contentHeights(width float32) (content, footer float32) {
 	return HeightFor(whole, width), footer
 }
 
-// ShowOn shows the dialog as the top overlay of c.
+// ShowOn shows the dialog on c at layer.Dialog. While a ballot is open, it waits below the ballot.
 func (s *Dialog) ShowOn(c fyne.Canvas) {
 	if s.canvas != nil {
 		return
 	}
-	s.canvas, s.previousOnKey, s.previousOnRune = c, c.OnTypedKey(), c.OnTypedRune()
+
+	s.canvas = c
 	s.Resize(c.Size())
 	s.BaseWidget.Show()
-	if field, ok := c.Focused().(keyboardOwner); ok {
-		field.CloseKeyboard() // reopened when the dialog closes
-	}
-	c.Overlays().Add(s)
-	c.SetOnTypedKey(func(e *fyne.KeyEvent) {
-		if e.Name == mobile.KeyBack { // a field would forward it to this handler again
-			e = &fyne.KeyEvent{Name: fyne.KeyEscape}
-		}
-		if s.focusField() {
-			s.inputField.TypedKey(e)
-		} else if e.Name == fyne.KeyEscape {
-			s.dismiss()
-		} else if s.isSheet && e.Name == fyne.KeyDown {
-			c.FocusNext()
-		} else if s.isSheet && e.Name == fyne.KeyUp {
-			c.FocusPrevious()
-		}
-	})
-	c.SetOnTypedRune(func(r rune) {
-		if s.focusField() {
-			s.inputField.TypedRune(r)
-		}
-	})
+	layer.Show(c, layer.Layer{Level: layer.Dialog, Object: s, OnKey: s.onKey, OnRune: s.onRune, IsMenu: s.isSheet})
+
 	s.focusField()
 	// A mouse click may have opened the dialog. Fyne then clears the focus, so set it again.
 	mainthread.Do(func() { s.focusField() })
+}
+
+func (s *Dialog) onKey(e *fyne.KeyEvent) {
+	switch {
+	case s.focusField():
+		s.inputField.TypedKey(e)
+	case e.Name == fyne.KeyEscape:
+		s.dismiss()
+	case s.isSheet && e.Name == fyne.KeyDown:
+		s.canvas.FocusNext()
+	case s.isSheet && e.Name == fyne.KeyUp:
+		s.canvas.FocusPrevious()
+	}
+}
+
+func (s *Dialog) onRune(r rune) {
+	if s.focusField() {
+		s.inputField.TypedRune(r)
+	}
 }
 
 // WithFocus sends all typing to f while the dialog is open, wherever the user last pressed.
@@ -157,7 +147,7 @@ func (s *Dialog) WithFocus(f interface{ Focusable() fyne.Focusable }) *Dialog {
 // focusField focuses the dialog's field if nothing has focus. It returns false if there is no field or the dialog is
 // not on top.
 func (s *Dialog) focusField() bool {
-	if s.canvas == nil || s.inputField == nil || s.canvas.Overlays().Top() != fyne.CanvasObject(s) {
+	if s.canvas == nil || s.inputField == nil || layer.TopObject(s.canvas) != fyne.CanvasObject(s) {
 		return false
 	}
 	if s.canvas.Focused() == nil {
@@ -173,19 +163,7 @@ func (s *Dialog) Hide() {
 	}
 	c := s.canvas
 	s.canvas = nil
-	// Remove the focus before removing the dialog. In a browser, an HTML input covers the focused widget and must be
-	// released.
-	for top := c.Overlays().Top(); top != nil && top != fyne.CanvasObject(s); top = c.Overlays().Top() {
-		c.Unfocus()
-		c.Overlays().Remove(top)
-	}
-	c.Unfocus()
-	c.Overlays().Remove(s)
-	c.SetOnTypedKey(s.previousOnKey)
-	c.SetOnTypedRune(s.previousOnRune)
-	if field, ok := c.Focused().(keyboardOwner); ok {
-		field.OpenKeyboard()
-	}
+	layer.Remove(c, s)
 	s.BaseWidget.Hide()
 }
 

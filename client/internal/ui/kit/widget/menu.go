@@ -69,6 +69,3 @@ func NewSheet(content fyne.CanvasObject) *Dialog {
 	sheet.isSheet = true
 	return sheet
 }
-
-// IsSheet reports whether NewSheet created the dialog.
-func (s *Dialog) IsSheet() bool { return s.isSheet }

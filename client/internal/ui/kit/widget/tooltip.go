@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"phonghop/client/internal/ui/kit/layer"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
@@ -47,22 +48,23 @@ func ShowTooltip(text string, at fyne.Position) {
 
 func placeTooltip(text string, at fyne.Position) {
 	const maxWidth, padX, padY, pointerHeight = 520, 10, 6, 22
-	layer, driver := tooltip.layer, fyne.CurrentApp().Driver()
-	if c := driver.CanvasForObject(layer); c != nil && c.Overlays().Top() != nil {
+	box := tooltip.layer
+	driver := fyne.CurrentApp().Driver()
+	if c := driver.CanvasForObject(box); c != nil && layer.Top(c) > layer.Message {
 		return // it would be below the dialog
 	}
 	words := NewText(text, Style{Size: theme.SecondaryTextSize, Color: theme.TextOnNavigation})
-	panel, window := NewBar(WithPadding(padX, padY, words)).WithColors(theme.NavigationBackground, ""), layer.Size()
+	panel, window := NewBar(WithPadding(padX, padY, words)).WithColors(theme.NavigationBackground, ""), box.Size()
 	w := min(words.NaturalWidth()+theme.Scaled(2*padX)+1, theme.Scaled(maxWidth), window.Width)
 	h := panel.HeightFor(w)
-	if at = at.Subtract(driver.AbsolutePositionForObject(layer)); at.Y+pointerHeight+h <= window.Height {
+	if at = at.Subtract(driver.AbsolutePositionForObject(box)); at.Y+pointerHeight+h <= window.Height {
 		at.Y += pointerHeight
 	} else {
 		at.Y -= h + padY
 	}
 	render.Place(panel, max(min(at.X, window.Width-w), 0), max(at.Y, 0), w, h)
-	layer.Objects = []fyne.CanvasObject{panel}
-	render.Repaint(layer)
+	box.Objects = []fyne.CanvasObject{panel}
+	render.Repaint(box)
 }
 
 // HideTooltip removes or cancels the tooltip.
