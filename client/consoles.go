@@ -13,8 +13,8 @@ import (
 // newConsoles returns the factories for the ballot and the secretary's screens.
 func newConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) shell.ConsoleConstructors {
 	consoles := deskConsoles(ctrl, files)
-	consoles.Ballot = func(_ fyne.Window, onViewDocument func(votes.BallotView)) shell.BallotOverlay {
-		b := votescreen.NewBallot(ctrl.Votes, ctrl.Drafts)
+	consoles.Ballot = func(w fyne.Window, onViewDocument func(votes.BallotView)) shell.BallotOverlay {
+		b := votescreen.NewBallot(w.Canvas(), ctrl.Votes, ctrl.Drafts)
 		b.OnViewDocument, b.SaveFile = onViewDocument, files.Save
 		return b
 	}

@@ -346,7 +346,7 @@ func (b *browserTab) castSecretBallotByKeyboard(h *testServer, p person) {
 	}
 	b.checkWithAxe("ballot")
 	b.pressButton(choice)
-	b.waitForRole("heading", choice)
+	b.waitForControl(button("vote.send"))
 	b.waitForFocus("heading", question)
 	b.checkWithAxe("ballot confirmation")
 	b.tabTo("button", label("vote.send"))

@@ -107,7 +107,7 @@ func runSitting(t *testing.T, members int, lastTapKey string) {
 	uitest.App(theme.Options{})
 	defer mainthread.ReplaceRunner(func(f func()) { queue <- f })()
 	c, w, o := s.signIn(servertest.Chair), test.NewTempWindow(t, nil), screentest.VietnameseOptions(1)
-	ballot := votescreen.NewBallot(c.Votes, c.Drafts)
+	ballot := votescreen.NewBallot(w.Canvas(), c.Votes, c.Drafts)
 	o.Consoles.Ballot = func(fyne.Window, func(votes.BallotView)) shell.BallotOverlay { return ballot }
 	w.Resize(uitest.ReferenceSizes[0])
 	a := app.New(app.ServicesFromController(c), w, o)

@@ -19,6 +19,7 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen/ballotsheet"
 	"phonghop/client/internal/ui/votescreen/namelist"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -65,6 +66,7 @@ type Ballot struct {
 	minimized bool // shown only as a banner at the bottom
 	step      ballotStep
 	selection []int
+	seen      *ballotsheet.Seen // the entries of the shown vote that were in view
 	// remarkField is reused across rebuilds, so that it keeps its text.
 	remarkField *input.TextField
 	lastErr     error // error of the last attempt
@@ -88,15 +90,15 @@ type Ballot struct {
 	countLabel     *widget.Text
 }
 
-// NewBallot creates the overlay. It stays empty until Refresh finds a vote.
-func NewBallot(actions BallotActions, store pane.DraftStore) *Ballot {
+// NewBallot creates the overlay for a canvas. It stays empty until Refresh finds a vote.
+func NewBallot(c fyne.Canvas, actions BallotActions, store pane.DraftStore) *Ballot {
 	b := &Ballot{actions: actions, draftStore: store, statesOfDismissedVotes: map[agenda.VoteRef]meeting.VoteState{}, reminderCountsOfSnoozedOpinions: map[agenda.VoteRef]int{},
 		drafts: ballotDrafts{}, lifecycle: pane.NewLifecycle(), voterList: namelist.New(8)}
-	b.overlay = newOverlay()
+	b.overlay = newOverlay(c, b.back)
 	return b
 }
 
-// Object returns the overlay. Add it once, above all screens.
+// Object returns the holder of the minimised ballot. Add it once, above all screens.
 func (b *Ballot) Object() fyne.CanvasObject { return b.overlay }
 
 // IsModal reports whether a ballot covers the screens and receives the keyboard input.
@@ -111,29 +113,30 @@ func (b *Ballot) PlaceBanner(screen fyne.CanvasObject, onChanged func()) {
 	b.overlay.placeBanner(b.overlay.Size())
 }
 
-// Back handles the Escape key: it returns from confirming to choosing, or else minimises or dismisses the ballot. It
-// reports whether the key was handled.
-func (b *Ballot) Back() bool {
+// back handles the Escape key: it returns from confirming to choosing, or else minimises or dismisses the ballot.
+func (b *Ballot) back() {
 	switch {
-	case !b.IsModal():
-		return false
 	case b.step == stepConfirming:
-		b.step, b.lastErr = stepChoosing, nil
+		b.step = stepChoosing
+		b.lastErr = nil
+		if b.view.Mode == poll.Secret && b.isSingleChoice() {
+			b.selection = nil // a list would mark it
+		}
 		b.Refresh()
 	case b.canStillVote():
 		b.minimize()
 	default:
 		b.dismiss()
 	}
-	return true
 }
 
 // Close hides the ballot and clears its state, for example when the user leaves the room.
 func (b *Ballot) Close() {
 	b.isShown = false
+	b.lastDrawnModel = nil
 	b.statesOfDismissedVotes, b.updates = map[agenda.VoteRef]meeting.VoteState{}, voteOutcomeTracker{}
 	b.reminderCountsOfSnoozedOpinions, b.drafts = map[agenda.VoteRef]int{}, ballotDrafts{}
-	b.overlay.show(nil, false)
+	b.overlay.showBanner(nil)
 }
 
 // canStillVote reports whether the user can still vote in the shown vote.
@@ -190,7 +193,7 @@ func (b *Ballot) Refresh() {
 	}
 	if !b.isShown {
 		b.lastDrawnModel = nil
-		b.overlay.show(nil, false)
+		b.overlay.showBanner(nil)
 		return
 	}
 	if v := b.view; b.minimized && v.UserRunsSitting && v.State == meeting.Announced && v.Item.IsCurrent && v.Mode != poll.Secret {
@@ -200,7 +203,7 @@ func (b *Ballot) Refresh() {
 	if m := b.model(); !reflect.DeepEqual(m, b.lastDrawnModel) {
 		b.lastDrawnModel = m
 		b.timeLeftChip, b.turnoutText, b.choiceButtons, b.continueButton, b.countLabel = nil, nil, nil, nil, nil
-		b.overlay.show(b.build(), b.minimized)
+		b.draw()
 	}
 	b.updateCounters()
 	b.storeDraft()
@@ -246,6 +249,7 @@ func (b *Ballot) showNextVote() {
 	}
 	if v, ok := b.actions.Ballot(b.updates.voteWithUnseenUpdate); ok && b.updates.hasUnseenUpdate() && !v.UserInOtherSitting {
 		b.isShown, b.step, b.minimized, b.storedOpinionDraft = true, stepBallotSent, true, "" // show the result as a banner, so that it does not interrupt
+		b.seen = ballotsheet.NewSeen(len(v.Choices))
 		b.setView(v)
 	}
 }
@@ -279,7 +283,11 @@ func (b *Ballot) model() any {
 	if v.Status.ConnState != session.ConnOffline || b.step == stepConfirming { // a new send button would ignore a tap
 		v.Status.ConnState = session.ConnLive
 	}
-	return []any{v, b.step, b.minimized, device.ErrorCode(b.lastErr), b.opinionFormSaved, b.isVoteOpen(), i18n.CurrentLanguage(), currentScale(), b.isNarrowerThan(420), b.isNarrowerThan(600), b.isNarrowerThan(760), b.isWindowShort()}
+	model := []any{v, b.step, b.minimized, device.ErrorCode(b.lastErr), b.opinionFormSaved, i18n.CurrentLanguage(), currentScale()}
+	if b.minimized { // a page adapts to the window by itself
+		model = append(model, b.isNarrowerThan(240), b.isNarrowerThan(420), b.isNarrowerThan(600))
+	}
+	return model
 }
 
 // updateCounters updates the remaining time and the turnout.
@@ -292,9 +300,16 @@ func (b *Ballot) updateCounters() {
 	}
 }
 
-// selectAndAskToConfirm records the selection and asks the user to confirm it.
+// selectAndAskToConfirm records the selection, and asks the user to confirm it if every entry has been in view.
 func (b *Ballot) selectAndAskToConfirm(selection []int) {
-	b.selection, b.step, b.lastErr = selection, stepConfirming, nil
+	b.selection = selection
+	if b.seen.Missing() > 0 {
+		b.showSelection()
+		return
+	}
+
+	b.step = stepConfirming
+	b.lastErr = nil
 	b.Refresh()
 }
 
@@ -316,7 +331,7 @@ func (b *Ballot) castBallot() {
 	}
 	if wrong != "" {
 		b.remarkField.SetError(wrong)
-		b.overlay.Refresh()
+		b.overlay.cover.sheet.Reveal(b.remarkField)
 		return
 	}
 	b.lastErr = b.actions.CastBallot(b.view.VoteRef, ballot)

@@ -37,7 +37,7 @@ func TestChoiceIsKeptWhenDeviceRefusesBallot(t *testing.T) {
 	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	b.selectAndAskToConfirm([]int{0})
 	b.castBallot()
-	if !showsText(canvas, i18n.T("vote.your_choice")) || b.lastErr == nil {
+	if b.step != stepConfirming || !showsText(canvas, i18n.T("vote.option.approve")) || !showsText(canvas, i18n.ErrorMessage(d.err)) {
 		t.Error("the choice is gone, or nothing says why")
 	}
 	switchToView(modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Vote = "next" }))(b)

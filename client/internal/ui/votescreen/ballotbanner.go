@@ -13,7 +13,7 @@ import (
 )
 
 // buildMinimizedBanner builds the minimised banner for a pending vote or a result.
-func (b *Ballot) buildMinimizedBanner() *overlayPage {
+func (b *Ballot) buildMinimizedBanner() fyne.CanvasObject {
 	v := b.view
 	open := func() { b.minimized = false; b.Refresh() }
 	text, action, icon, color := b.bannerContent()
@@ -39,7 +39,7 @@ func (b *Ballot) buildMinimizedBanner() *overlayPage {
 		fill, kind = theme.NoticeBackground, widget.BannerNotice
 	}
 	summary := widget.NewBanner(kind, text, action, open)
-	return &overlayPage{content: widget.NewPanel(content).WithColors(fill, theme.BorderColor).WithSummary(summary)}
+	return widget.NewPanel(content).WithColors(fill, theme.BorderColor).WithSummary(summary)
 }
 
 // bannerContent returns the banner's text, which never includes the user's choice, and the label of its button.
@@ -105,5 +105,5 @@ func (b *Ballot) bannerLabel(text string) (string, fyne.CanvasObject) {
 	if isCurrentResult {
 		return text, label
 	}
-	return text, b.withOrigin(label, fyne.TextAlignLeading)
+	return text, b.withOrigin(label)
 }

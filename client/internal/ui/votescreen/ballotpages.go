@@ -1,29 +1,25 @@
 package votescreen
 
 import (
-	"fmt"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen/ballotsheet"
 	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
-)
-
-// Maximum page widths at 100 % scale.
-const (
-	widePageWidth   = 1000
-	narrowPageWidth = 680
 )
 
 // remarkLines is the number of visible lines in the remark field.
@@ -40,15 +36,23 @@ func translatePhrase(p poll.Phrase) string {
 // isVoteOpen reports whether the vote accepts ballots, as far as this device knows.
 func (b *Ballot) isVoteOpen() bool { return b.view.State == meeting.AcceptingBallots }
 
-func (b *Ballot) build() *overlayPage {
+// draw shows the banner or the page for the current state.
+func (b *Ballot) draw() {
 	v := b.view
 	b.overlay.status = i18n.T("vote.title") + ": " + v.Question
 	if v.State == meeting.Announced {
 		b.overlay.status = i18n.T("vote.result") + ": " + translatePhrase(v.Result.Sentence)
 	}
+
 	if b.minimized {
-		return b.buildMinimizedBanner()
+		b.overlay.showBanner(b.buildMinimizedBanner())
+		return
 	}
+	b.overlay.showPage(b.buildPage())
+}
+
+func (b *Ballot) buildPage() ballotsheet.Page {
+	v := b.view
 	switch {
 	case v.State == meeting.Announced:
 		return b.resultPage()
@@ -67,42 +71,47 @@ func (b *Ballot) build() *overlayPage {
 	return b.statusPage()
 }
 
-// header returns the top of a ballot page: the title, voting mode, remaining time and full question.
-func (b *Ballot) header() []fyne.CanvasObject {
+// newPage returns the parts that all steps share: the header, and the question with what is unusual about the vote.
+func (b *Ballot) newPage(step string) ballotsheet.Page {
 	v := b.view
-	kind := "vote.title"
-	if v.IsWrittenOpinion {
-		kind = "vote.ahead.answer"
-	}
-	chips := []fyne.CanvasObject{widget.NewText(strings.ToUpper(i18n.T(kind)), widget.StyleStrong.Colored(theme.AccentColor)), resultview.ModeChip(v.Mode)}
-	if v.EarlierRounds > 0 {
-		chips = append(chips, widget.NewChip(i18n.T("vote.round", v.EarlierRounds+1), widget.ChipWaiting))
+	p := ballotsheet.Page{
+		ID:       v.Name() + "/" + step + "/" + device.ErrorCode(b.lastErr), // an error scrolls to the top, where it is
+		Title:    b.title(),
+		Context:  display.MeetingAndItem("", v.Item.Number),
+		Question: v.Question,
 	}
 	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
 		b.timeLeftChip = followTimeLeft(newTimeLeftChip(), v.ClosesAt)
-		chips = append(chips, b.timeLeftChip)
+		p.Clock = b.timeLeftChip
 	}
-	if v.ReminderCount > 0 && v.MayVote {
-		chips = append(chips, widget.NewChip(i18n.T("vote.reminded"), widget.ChipWaiting).WithIcon(icons.Bell))
+
+	if b.lastErr != nil {
+		p.Above = append(p.Above, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(b.lastErr), "", nil))
 	}
-	style := widget.StyleTitle
-	switch {
-	case b.isNarrowerThan(420), b.isWindowShort(), len([]rune(v.Question)) > 300:
-		style = widget.StyleCardTitle
-	case b.isNarrowerThan(760), len([]rune(v.Question)) > 160, b.step == stepConfirming:
-		style = widget.StyleHeading
+	if v.MeetingTitle != "" && (!v.Item.IsCurrent || v.UserInOtherSitting) {
+		p.Below = append(p.Below, widget.NewText(display.MeetingAndItem(v.MeetingTitle, v.Item.Number), widget.StyleSecondary))
 	}
-	return []fyne.CanvasObject{widget.NewWrappingRow(10, chips...), b.withOrigin(widget.NewText(v.Question, style), fyne.TextAlignLeading)}
+	return p
+}
+
+func (b *Ballot) title() string {
+	switch v := b.view; {
+	case v.State == meeting.Announced:
+		return i18n.T("vote.result")
+	case v.Mode == poll.Secret:
+		return i18n.T("vote.mode.secret")
+	case v.IsWrittenOpinion:
+		return i18n.T("vote.ahead.answer")
+	}
+	return i18n.T("vote.title")
 }
 
 // withOrigin puts the vote's meeting and agenda item above o.
-func (b *Ballot) withOrigin(o fyne.CanvasObject, align fyne.TextAlign) fyne.CanvasObject {
+func (b *Ballot) withOrigin(o fyne.CanvasObject) fyne.CanvasObject {
 	if b.view.MeetingTitle == "" {
 		return o
 	}
-	style := widget.StyleSecondary.Colored(theme.SecondaryTextColor)
-	style.Align = align
-	return widget.Column(2, widget.NewText(display.MeetingAndItem(b.view.MeetingTitle, b.view.Item.Number), style), o)
+	return widget.Column(2, widget.NewText(display.MeetingAndItem(b.view.MeetingTitle, b.view.Item.Number), widget.StyleSecondary), o)
 }
 
 // isNarrowerThan reports whether the window is narrower than the given width (at 100 % scale).
@@ -111,111 +120,138 @@ func (b *Ballot) isNarrowerThan(width float32) bool {
 	return w > 0 && w < theme.Scaled(width)
 }
 
-// isWindowShort reports whether the window is so short for the text size that the choices must come before the
-// details.
-func (b *Ballot) isWindowShort() bool {
-	h := b.overlay.Size().Height
-	return h > 0 && h < theme.Scaled(480)
+// newVotingPage is newPage for the steps before sending. It adds the rules of the vote and the link to its document.
+func (b *Ballot) newVotingPage(step string) ballotsheet.Page {
+	v := b.view
+	p := b.newPage(step)
+	p.LinkLabel, p.OnLink = b.documentLink()
+	p.LinkIcon = icons.FileText
+
+	// These follow the question, so that it does not move when one appears.
+	var chips []fyne.CanvasObject
+	if v.EarlierRounds > 0 {
+		chips = append(chips, widget.NewChip(i18n.T("vote.round", v.EarlierRounds+1), widget.ChipWaiting))
+	}
+	if v.ReminderCount > 0 && v.MayVote {
+		chips = append(chips, widget.NewChip(i18n.T("vote.reminded"), widget.ChipWaiting).WithIcon(icons.Bell))
+	}
+	if v.Status.ConnState == session.ConnOffline && b.step == stepChoosing {
+		chips = append(chips, widget.NewChip(i18n.T("state.offline_short"), widget.ChipNeutral).WithIcon(icons.CloudOff))
+	}
+	if len(chips) > 0 {
+		p.Below = append(p.Below, widget.NewWrappingRow(8, chips...))
+	}
+
+	p.Below = append(p.Below, buildOpinionDeadlineText(v.IsWrittenOpinion, v.Deadline)...)
+	return p
 }
 
-// buildVoteDetails returns the deadline, the required majority and the link to the document.
-func (b *Ballot) buildVoteDetails() []fyne.CanvasObject {
+// documentLink returns the label and the action that lead to the vote's document, or "" if there is none.
+func (b *Ballot) documentLink() (label string, open func()) {
 	v := b.view
-	out := append(buildOpinionDeadlineText(v.IsWrittenOpinion, v.Deadline), widget.NewText(translatePhrase(v.Threshold), widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 	switch {
 	case v.SubjectPage.Item == "" && v.ItemHasDocuments:
-		return append(out, widget.NewWrappingRow(8, widget.NewButton(i18n.T("vote.hide_ballot"), widget.ButtonTinted, b.minimize).WithIcon(icons.FileText)))
+		return i18n.T("vote.see_document"), b.minimize
 	case v.SubjectPage.Item == "":
-		return out
+		return "", nil
 	}
-	label := i18n.T("vote.see_document")
+
+	label = i18n.T("vote.see_document")
 	if v.SubjectPage.Place.Page > 0 {
 		label = i18n.T("vote.see_page", v.SubjectPage.Place.Page)
 	}
 	if v.SubjectOutdated {
 		label += " (" + i18n.T("vote.of_version", v.SubjectPage.Place.Version) + ")"
 	}
-	return append(out, widget.NewWrappingRow(8, widget.NewButton(label, widget.ButtonTinted, b.viewDocument).WithIcon(icons.FileText)))
+	return label, b.viewDocument
 }
 
-func (b *Ballot) buildChoicePage() *overlayPage {
-	objects, facts := b.header(), b.buildVoteDetails()
-	if !b.isWindowShort() {
-		objects, facts = append(objects, facts...), nil
+// rules returns the limit of choices, the required majority, and who learns the voter's choice.
+func (b *Ballot) rules() string {
+	v := b.view
+	rules := translatePhrase(v.Threshold)
+	if v.Method == poll.ChooseMany {
+		rules = i18n.JoinWithDots(i18n.T("vote.pick_up_to", v.MaxSelectedOptions), rules)
 	}
-	objects = append(objects, b.refusalBanner()...)
-	var footer fyne.CanvasObject
+
+	if v.Mode == poll.Secret {
+		return i18n.Join("\n", rules, i18n.T("vote.secret_promise"))
+	}
+	return i18n.JoinWithDots(i18n.T("vote.mode."+string(v.Mode)), rules)
+}
+
+func (b *Ballot) isSingleChoice() bool {
+	return b.view.Method == poll.Approve || b.view.Method == poll.ChooseOne
+}
+
+// appearanceOf returns the look of an answer. It is the only source of an answer's colour and icon.
+func (b *Ballot) appearanceOf(c votes.Choice) ballotbutton.Appearance {
+	if b.view.Mode == poll.Secret {
+		return ballotbutton.AppearanceSecret
+	}
+	return resultview.Appearance(c.Side)
+}
+
+func (b *Ballot) buildChoicePage() ballotsheet.Page {
+	b.countLabel = widget.NewText("", widget.StyleStrong)
+	b.continueButton = widget.NewButton(i18n.T("vote.go_on"), widget.ButtonFilled, func() { b.selectAndAskToConfirm(b.selection) })
+
+	p := b.newVotingPage("choose")
+	p.Below = append(p.Below, widget.NewText(b.rules(), widget.StyleSecondary))
+	p.Hint = i18n.T("vote.will_confirm")
+	p.Seen = b.seen
+	p.Count = b.countLabel
+	p.Buttons = []*widget.Button{b.continueButton}
+	p.OnSeen = b.showSelection
+
 	//exhaustive:enforce
 	switch b.view.Method {
 	case poll.ChooseMany:
-		objects = append(objects, b.multiChoiceButtons()...)
-		footer = widget.NewWrappingRow(16, b.countLabel, b.continueButton)
+		p.Answers = ballotsheet.List(b.buildChoiceButtons(b.toggleChoice))
 	case poll.Grade:
-		objects = append(objects, b.gradeButtons()...)
-		footer = widget.NewWrappingRow(16, b.countLabel, b.continueButton)
+		p.Answers = ballotsheet.Grades(b.buildGradedEntries())
 	case poll.Approve, poll.ChooseOne:
-		objects = append(objects, b.singleChoiceButtons())
+		p.Answers = ballotsheet.OneOf(b.buildChoiceButtons(func(i int) { b.selectAndAskToConfirm([]int{i}) }))
 	}
-	objects = append(objects, facts...)
-	help := i18n.T("vote.will_confirm")
-	if b.view.Mode == poll.Secret {
-		help += " " + i18n.T("vote.secret_promise") + "."
-	}
-	objects = append(objects, widget.NewText(help, widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor)))
-	return &overlayPage{widget.Column(16, objects...), footer, widePageWidth}
+	b.showSelection()
+	return p
 }
 
-func (b *Ballot) refusalBanner() []fyne.CanvasObject {
-	if b.lastErr == nil {
-		return nil
-	}
-	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.ErrorMessage(b.lastErr), "", nil)}
-}
-
-// singleChoiceButtons returns one button per choice. Many or long choices are laid out as a list.
-func (b *Ballot) singleChoiceButtons() fyne.CanvasObject {
-	v := b.view
-	long := len(v.Choices) > 5
-	for _, c := range v.Choices {
-		long = long || len([]rune(translatePhrase(c.Label))) > 40
-	}
-	buttons := make([]fyne.CanvasObject, len(v.Choices))
-	for i, c := range v.Choices {
-		button := ballotbutton.New(resultview.Appearance(c.Side), translatePhrase(c.Label), func() { b.selectAndAskToConfirm([]int{i}) })
-		if long && v.Method == poll.ChooseOne {
-			button.AsListRow(c.Position)
-		} else if b.isNarrowerThan(600) || b.isWindowShort() {
-			button.WithIconBesideLabel()
-		}
-		buttons[i] = button
-	}
-	if long {
-		return widget.Column(10, buttons...)
-	}
-	return pane.EqualColumnsOrStack(16, 180, buttons...)
-}
-
-// multiChoiceButtons returns a list in which several choices can be checked.
-func (b *Ballot) multiChoiceButtons() []fyne.CanvasObject {
-	v := b.view
-	lines := make([]fyne.CanvasObject, len(v.Choices))
-	for i, c := range v.Choices {
-		button := ballotbutton.New(ballotbutton.AppearancePlain, translatePhrase(c.Label), nil).AsListRow(c.Position)
-		button.SetSelected(isSelected(b.selection, i))
-		button.OnTapped = func() { b.toggleChoice(i) }
-		lines[i] = button
+func (b *Ballot) buildChoiceButtons(onTapped func(index int)) []*ballotbutton.Button {
+	for i, c := range b.view.Choices {
+		button := ballotbutton.New(b.appearanceOf(c), translatePhrase(c.Label), c.Position, func() { onTapped(i) })
 		b.choiceButtons = append(b.choiceButtons, button)
 	}
-	b.countLabel = widget.NewText("", widget.StyleStrong)
-	b.continueButton = widget.NewButton(i18n.T("vote.go_on"), widget.ButtonFilled, func() { b.selectAndAskToConfirm(b.selection) }).WithHeight(widget.ButtonHeightLarge)
-	b.updateSelectionCount()
-	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.pick_up_to", v.MaxSelectedOptions), widget.StyleStrong), widget.Column(8, lines...)}
+	return b.choiceButtons
+}
+
+// buildGradedEntries returns a row of grade buttons for each choice. It stores the buttons row by row.
+func (b *Ballot) buildGradedEntries() []ballotsheet.Graded {
+	v := b.view
+	if len(b.selection) != len(v.Choices) {
+		b.selection = slices.Repeat([]int{-1}, len(v.Choices))
+	}
+
+	entries := make([]ballotsheet.Graded, len(v.Choices))
+	for i, c := range v.Choices {
+		entries[i] = ballotsheet.Graded{Name: translatePhrase(c.Label), Position: c.Position}
+		for g, grade := range v.Grades {
+			button := ballotbutton.New(b.appearanceOf(votes.Choice{}), translatePhrase(grade.Label), "", func() {
+				b.selection[i] = g
+				b.showSelection()
+			})
+			button.Subject = entries[i].Name
+			entries[i].Buttons = append(entries[i].Buttons, button)
+		}
+		b.choiceButtons = append(b.choiceButtons, entries[i].Buttons...)
+	}
+	return entries
 }
 
 func (b *Ballot) toggleChoice(i int) {
 	var next []int
 	for j := range b.view.Choices {
-		if isSelected(b.selection, j) != (j == i) {
+		if slices.Contains(b.selection, j) != (j == i) {
 			next = append(next, j)
 		}
 	}
@@ -224,130 +260,126 @@ func (b *Ballot) toggleChoice(i int) {
 	case limit == 1: // as with radio buttons
 		next = []int{i}
 	default:
-		b.countLabel.SetText(i18n.JoinWithDots(i18n.T("vote.picked", limit, limit), i18n.T("vote.pick_up_to", limit)))
+		b.countLabel.SetText(i18n.T("vote.pick_up_to", limit))
 		return
 	}
 	b.selection = next
-	for j, button := range b.choiceButtons {
-		button.SetSelected(isSelected(next, j))
-	}
-	b.updateSelectionCount()
+	b.showSelection()
 }
 
-func (b *Ballot) updateSelectionCount() {
-	b.countLabel.SetText(i18n.T("vote.picked", len(b.selection), b.view.MaxSelectedOptions))
-}
-
-func isSelected(selection []int, i int) bool {
-	for _, m := range selection {
-		if m == i {
-			return true
-		}
-	}
-	return false
-}
-
-// gradeButtons returns a row of grade buttons for each choice.
-func (b *Ballot) gradeButtons() []fyne.CanvasObject {
+// showSelection updates the marks, the count and the button that leads to the confirmation.
+func (b *Ballot) showSelection() {
 	v := b.view
-	if len(b.selection) != len(v.Choices) {
-		b.selection = make([]int, len(v.Choices))
-		for i := range b.selection {
-			b.selection[i] = -1
+	if b.countLabel == nil {
+		return // another step is shown
+	}
+
+	for i, button := range b.choiceButtons {
+		if v.Method == poll.Grade {
+			button.SetSelected(b.selection[i/len(v.Grades)] == i%len(v.Grades))
+		} else {
+			button.SetSelected(slices.Contains(b.selection, i))
 		}
 	}
-	b.countLabel = widget.NewText("", widget.StyleStrong)
-	b.continueButton = widget.NewButton(i18n.T("vote.go_on"), widget.ButtonFilled, func() { b.selectAndAskToConfirm(b.selection) }).WithHeight(widget.ButtonHeightLarge)
-	var out []fyne.CanvasObject
-	for i, c := range v.Choices {
-		name := []fyne.CanvasObject{widget.NewText(translatePhrase(c.Label), widget.StyleCardTitle)}
-		if c.Position != "" {
-			name = append(name, widget.NewText(c.Position, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
-		}
-		row := make([]*ballotbutton.Button, len(v.Grades))
-		objects := make([]fyne.CanvasObject, len(v.Grades))
-		for g, grade := range v.Grades {
-			row[g] = ballotbutton.New(ballotbutton.AppearancePlain, translatePhrase(grade.Label), nil).AsListRow("")
-			row[g].Subject = translatePhrase(c.Label)
-			row[g].SetSelected(b.selection[i] == g)
-			row[g].OnTapped = func() {
-				b.selection[i] = g
-				for other, button := range row {
-					button.SetSelected(other == g)
-				}
-				b.updateMissingGradeCount()
-			}
-			objects[g] = row[g]
-		}
-		out = append(out, widget.Column(8, widget.Column(0, name...), pane.EqualColumnsOrStack(8, 180, objects...)))
+
+	chosen := len(b.selection)
+	wanted := 1
+	//exhaustive:enforce
+	switch v.Method {
+	case poll.ChooseMany:
+		wanted = v.MaxSelectedOptions
+	case poll.Grade:
+		chosen = len(slices.DeleteFunc(slices.Clone(b.selection), func(grade int) bool { return grade < 0 }))
+		wanted = len(v.Choices)
+	case poll.Approve, poll.ChooseOne:
 	}
-	b.updateMissingGradeCount()
-	return out
+	b.countLabel.SetText(i18n.T("vote.picked", chosen, wanted))
+
+	isComplete := chosen == wanted || v.Method == poll.ChooseMany
+	b.continueButton.SetEnabled(isComplete && b.seen.Missing() == 0)
 }
 
-func (b *Ballot) updateMissingGradeCount() {
-	missing := 0
-	for _, m := range b.selection {
-		if m < 0 {
-			missing++
-		}
-	}
-	text := ""
-	if missing > 0 {
-		text = i18n.T("vote.grade_all", missing)
-	}
-	b.countLabel.SetText(text)
-	b.continueButton.SetEnabled(missing == 0)
-}
-
-// selectionPanels shows the selected choices, one per line.
-func (b *Ballot) selectionPanels(selection []int) []fyne.CanvasObject {
+// selectionLines returns the selected choices, one in each line.
+func (b *Ballot) selectionLines(selection []int) []string {
 	v := b.view
-	var out []fyne.CanvasObject
-	line := func(tone ballotbutton.Appearance, text string) {
-		strong, soft := tone.Colors()
-		row := widget.Row(14, 1, widget.NewIcon(tone.Icon(), strong, 32), widget.NewText(text, widget.StyleHeading.Colored(strong)))
-		out = append(out, widget.NewPanel(row).WithColors(soft, strong))
-	}
+	var lines []string
 	for i, m := range selection {
 		switch {
 		case v.Method == poll.Grade && i < len(v.Choices) && m >= 0 && m < len(v.Grades):
-			line(ballotbutton.AppearancePlain, fmt.Sprintf("%s: %s", translatePhrase(v.Choices[i].Label), translatePhrase(v.Grades[m].Label)))
+			lines = append(lines, translatePhrase(v.Choices[i].Label)+": "+translatePhrase(v.Grades[m].Label))
 		case v.Method != poll.Grade && m >= 0 && m < len(v.Choices):
-			line(resultview.Appearance(v.Choices[m].Side), translatePhrase(v.Choices[m].Label))
+			lines = append(lines, translatePhrase(v.Choices[m].Label))
 		}
 	}
-	if len(out) == 0 {
-		line(ballotbutton.AppearanceNeutral, i18n.T("vote.option.blank"))
+	if len(lines) == 0 {
+		return []string{i18n.T("vote.option.blank")}
 	}
-	return out
+	return lines
+}
+
+// buildSecretSelection shows the choice as ordinary text. A single choice gets the room of the longest one, so that
+// the rest of the page is the same for all.
+func (b *Ballot) buildSecretSelection() fyne.CanvasObject {
+	style := widget.StyleBody.Centered()
+	lines := b.selectionLines(b.selection)
+	if !b.isSingleChoice() {
+		return widget.NewText(i18n.T("vote.your_choice")+"\n"+strings.Join(lines, "\n"), style)
+	}
+
+	var others []string
+	for _, c := range b.view.Choices {
+		others = append(others, i18n.T("vote.yours", translatePhrase(c.Label)))
+	}
+	return ballotsheet.TextInRoomOf(i18n.T("vote.yours", lines[0]), others, style)
+}
+
+// buildOpenSelection shows each selected choice in its colour.
+func (b *Ballot) buildOpenSelection() fyne.CanvasObject {
+	appearance := ballotbutton.AppearancePlain
+	switch {
+	case len(b.selection) == 0:
+		appearance = ballotbutton.AppearanceNeutral
+	case b.isSingleChoice() && b.selection[0] < len(b.view.Choices):
+		appearance = b.appearanceOf(b.view.Choices[b.selection[0]])
+	}
+
+	strong, soft := appearance.Colors()
+	lines := widget.NewText(strings.Join(b.selectionLines(b.selection), "\n"), widget.StyleCardTitle.Colored(strong))
+	row := widget.Row(10, 1, widget.NewIcon(appearance.Icon(), strong, 24), lines)
+	return widget.NewTightPanel(widget.WithPadding(10, 8, row)).WithColors(soft, strong)
 }
 
 // buildConfirmationPage asks for confirmation before the ballot is sent.
-func (b *Ballot) buildConfirmationPage() *overlayPage {
+func (b *Ballot) buildConfirmationPage() ballotsheet.Page {
 	v := b.view
-	objects := append(b.header(), widget.NewText(i18n.T("vote.your_choice"), widget.StyleStrong.Colored(theme.SecondaryTextColor)))
-	objects = append(objects, widget.Column(8, b.selectionPanels(b.selection)...))
+	p := b.newVotingPage("confirm")
+	switch { // that a ballot is final is no hint, which a small window would leave out
+	case v.Mode == poll.Secret:
+		p.Below = append(p.Below, widget.NewText(i18n.T("vote.no_change_later"), widget.StyleSecondary))
+		p.Hint = i18n.T("vote.hidden_after_sending")
+	case !v.AllowsChanges:
+		p.Below = append(p.Below, widget.NewText(i18n.T("vote.final"), widget.StyleSecondary))
+	default:
+		p.Hint = i18n.T("vote.may_change")
+	}
+
+	if v.Mode == poll.Secret {
+		p.Body = b.buildSecretSelection()
+	} else {
+		p.Body = b.buildOpenSelection()
+	}
 	if b.acceptsRemark() {
 		if b.remarkField == nil {
 			b.createRemarkField("")
 		}
 		b.remarkField.SetLabel(b.remarkLabel()) // the text is kept when another answer is chosen
-		objects = append(objects, b.remarkField)
+		p.Body = widget.Column(theme.Gap, p.Body, b.remarkField)
 	}
-	help := i18n.T("vote.may_change")
-	switch {
-	case v.Mode == poll.Secret:
-		help = i18n.T("vote.no_change_later")
-	case !v.AllowsChanges:
-		help = i18n.T("vote.final")
-	}
-	objects = append(objects, widget.NewText(help, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
-	objects = append(objects, b.refusalBanner()...)
-	send := widget.NewButton("", widget.ButtonFilled, b.castBallot).WithHeight(widget.ButtonHeightExtraLarge).WithIcon(icons.Send).WithDoubleTapGuard()
+
+	send := widget.NewButton("", widget.ButtonFilled, b.castBallot).WithDoubleTapGuard()
 	send.SetLabel(i18n.T("vote.send"))
-	again := widget.NewButton(i18n.T("vote.choose_again"), widget.ButtonTinted, func() { b.Back() }).WithHeight(widget.ButtonHeightExtraLarge)
-	return &overlayPage{widget.Column(16, objects...), pane.EqualColumnsOrStack(12, 130, again, send), narrowPageWidth}
+	p.Buttons = []*widget.Button{widget.NewButton(i18n.T("vote.choose_again"), widget.ButtonTinted, b.back), send}
+	return p
 }
 
 func (b *Ballot) acceptsRemark() bool {
@@ -360,7 +392,7 @@ func (b *Ballot) acceptsRemark() bool {
 }
 
 // statusPage shows the delivery status of the ballot, so that the user knows whether it was counted.
-func (b *Ballot) statusPage() *overlayPage {
+func (b *Ballot) statusPage() ballotsheet.Page {
 	v := b.view
 	switch v.BallotState {
 	case votes.BallotSending:
@@ -396,17 +428,17 @@ var backgroundColors = map[fyne.ThemeColorName]fyne.ThemeColorName{theme.Positiv
 	theme.SecondaryTextColor: theme.GreyBackground}
 
 // messagePage shows a large icon, a title, a help text and the next actions.
-func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, help string) *overlayPage {
+func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, help string) ballotsheet.Page {
 	v := b.view
 	b.overlay.status = title
-	objects := []fyne.CanvasObject{statusIcon(icon, color), widget.NewText(title, widget.StyleTitle.Centered().Colored(color))}
+	objects := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading.Centered().Colored(color))}
 	if help != "" {
 		objects = append(objects, widget.NewText(help, widget.StyleBody.Centered()))
 	}
-	objects = append(objects, b.withOrigin(widget.NewText(v.Question, widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor)), fyne.TextAlignCenter))
 	// The notice of an unsent ballot asks the voter to tell the chair, so others may see this page.
 	if v.OwnBallot != nil && v.BallotState != votes.BallotOnOtherDevice && v.Mode != poll.Secret && !b.isUnsent() {
-		objects = append(objects, widget.NewText(i18n.T("vote.yours", b.selectionText(v.OwnBallot.Marks)), widget.StyleStrong.Centered()))
+		choice := strings.Join(b.selectionLines(v.OwnBallot.Marks), "; ")
+		objects = append(objects, widget.NewText(i18n.T("vote.yours", choice), widget.StyleStrong.Centered()))
 		if v.IsWrittenOpinion && v.OwnBallot.Remark != "" {
 			objects = append(objects, widget.NewText(v.OwnBallot.Remark, widget.StyleBody.Centered()))
 		}
@@ -416,45 +448,25 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 		objects = append(objects, b.turnoutText)
 	}
 	objects = append(objects, b.buildDownloadOwnOpinionButton()...)
-	back := widget.NewButton(i18n.T("vote.dismiss"), widget.ButtonFilled, b.dismiss).WithHeight(widget.ButtonHeightLarge)
-	buttons := []fyne.CanvasObject{back}
+
+	p := b.newPage("status/" + title)
+	p.Symbol = widget.NewRoundIcon(icon, color, backgroundColors[color])
+	p.Body = widget.Column(8, objects...)
 	if v.MayChangeBallot {
 		label := i18n.T("vote.change")
 		if v.IsWrittenOpinion {
 			label = i18n.T("consultation.change_answer")
 		}
-		buttons = []fyne.CanvasObject{widget.NewButton(label, widget.ButtonTinted, b.changeBallot).WithHeight(widget.ButtonHeightLarge), back}
+		p.Buttons = append(p.Buttons, widget.NewButton(label, widget.ButtonTinted, b.changeBallot))
 	}
-	return &overlayPage{widget.Column(14, objects...), widget.MaxWidth(520, pane.EqualColumnsOrStack(12, 130, buttons...)), narrowPageWidth}
-}
-
-// selectionText returns the selected choices in one line. Callers must not leave a secret choice on the screen.
-func (b *Ballot) selectionText(selection []int) string {
-	v := b.view
-	var parts []string
-	for i, m := range selection {
-		switch {
-		case v.Method == poll.Grade && i < len(v.Choices) && m >= 0 && m < len(v.Grades):
-			parts = append(parts, translatePhrase(v.Choices[i].Label)+": "+translatePhrase(v.Grades[m].Label))
-		case v.Method != poll.Grade && m >= 0 && m < len(v.Choices):
-			parts = append(parts, translatePhrase(v.Choices[m].Label))
-		}
-	}
-	if len(parts) == 0 {
-		return i18n.T("vote.option.blank")
-	}
-	return strings.Join(parts, "; ")
-}
-
-// statusIcon returns a large icon on a tinted circle.
-func statusIcon(icon icons.Name, color fyne.ThemeColorName) fyne.CanvasObject {
-	return widget.NewRoundIcon(icon, color, backgroundColors[color])
+	p.Buttons = append(p.Buttons, widget.NewButton(i18n.T("vote.dismiss"), widget.ButtonFilled, b.dismiss))
+	return p
 }
 
 // resultPage shows the announced result and whether the user's secret ballot is in the published list.
-func (b *Ballot) resultPage() *overlayPage {
+func (b *Ballot) resultPage() ballotsheet.Page {
 	v := b.view
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("vote.result"), widget.StyleStrong.Colored(theme.AccentColor)), b.withOrigin(widget.NewText(v.Question, widget.StyleCardTitle), fyne.TextAlignLeading)}
+	var objects []fyne.CanvasObject
 	if v.BallotState == votes.BallotLate || v.BallotState == votes.BallotRefused {
 		objects = append(objects, widget.NewBanner(widget.BannerError, ballotOutcome(v.BallotState), "", nil))
 	}
@@ -468,6 +480,11 @@ func (b *Ballot) resultPage() *overlayPage {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("vote.check."+string(v.BallotListCheck)), "", nil))
 	case votes.BallotListUnchecked:
 	}
-	footer := widget.NewButton(i18n.T("vote.dismiss"), widget.ButtonFilled, b.dismiss).WithHeight(widget.ButtonHeightLarge)
-	return &overlayPage{widget.Column(14, objects...), widget.MaxWidth(520, footer), widePageWidth}
+
+	p := b.newPage("result")
+	p.Question = "" // smaller, to leave the room to the result
+	p.Above = append(p.Above, widget.NewText(v.Question, widget.StyleCardTitle))
+	p.Below = append(p.Below, widget.Column(theme.Gap, objects...))
+	p.Buttons = []*widget.Button{widget.NewButton(i18n.T("vote.dismiss"), widget.ButtonFilled, b.dismiss)}
+	return p
 }

@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/layer"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -318,13 +319,13 @@ func TestOtherVotesDoNotRebuildBallot(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{electionBallot()}}
 	b, _ := showBallot(t, d, lightTheme, tabletSize)
 	b.toggleChoice(1)
-	shown := b.overlay.content
+	shown := b.choiceButtons[0]
 	other := modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Vote = "other" })
 	d.views = append(d.views, other)
 	d.views[0].ClosesAt = d.views[0].ClosesAt.Add(-time.Second)
 	d.views[0].VotedCount++
 	b.Refresh()
-	if b.overlay.content != shown || b.view.Vote != "v1" || !isSelected(b.selection, 1) {
+	if b.choiceButtons[0] != shown || b.view.Vote != "v1" || !slices.Contains(b.selection, 1) {
 		t.Error("what was filled in is gone")
 	}
 	if b.toggleChoice(0); len(b.selection) != 2 {
@@ -350,7 +351,7 @@ func TestBallotMinimizesAndReturnsOnReminder(t *testing.T) {
 	if !b.IsModal() {
 		t.Error("the reminder is not seen")
 	}
-	if !b.Back() || b.IsModal() {
+	if !layer.Back(canvas) || b.IsModal() {
 		t.Error("Escape does not make it small")
 	}
 	tapButton(t, canvas, "vote.return")

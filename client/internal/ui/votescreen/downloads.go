@@ -8,6 +8,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/layer"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -125,7 +126,7 @@ func (b *Ballot) buildDownloadOwnOpinionButton() []fyne.CanvasObject {
 	if b.opinionFormSaved {
 		out = append(out, widget.NewChip(i18n.T("vote.chair.saved"), widget.ChipPositive).WithIcon(icons.Check))
 	}
-	return append(b.refusalBanner(), widget.MaxWidth(520, widget.NewWrappingRow(10, out...)))
+	return []fyne.CanvasObject{widget.MaxWidth(520, widget.NewWrappingRow(10, out...))}
 }
 
 func (b *Ballot) downloadOpinionForm() {
@@ -141,6 +142,12 @@ func (b *Ballot) downloadOpinionForm() {
 			onDone(err)
 			return
 		}
-		b.lifecycle.RunOnMainThread(func() { b.SaveFile(file.Name, file.Data, onDone) })
+		b.lifecycle.RunOnMainThread(func() {
+			level := layer.Ballot
+			if b.view.VoteRef != at || !b.IsModal() {
+				level = layer.Dialog // the file chooser must not cover the next vote
+			}
+			layer.OpenFrom(level, func() { b.SaveFile(file.Name, file.Data, onDone) })
+		})
 	})
 }

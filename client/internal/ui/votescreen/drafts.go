@@ -1,11 +1,13 @@
 package votescreen
 
 import (
+	"cmp"
 	"encoding/json"
 
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/votescreen/ballotsheet"
 	"phonghop/shared/domain/poll"
 )
 
@@ -14,6 +16,7 @@ type ballotDraft struct {
 	step        ballotStep
 	selection   []int
 	remarkField *input.TextField
+	seen        *ballotsheet.Seen
 }
 
 // ballotDrafts holds the ballots that were put aside for another vote or for reading.
@@ -22,7 +25,7 @@ type ballotDrafts map[agenda.VoteRef]ballotDraft
 // keepDraftInMemory keeps the input of the shown vote in memory until it is shown again.
 func (b *Ballot) keepDraftInMemory() {
 	if b.step != stepBallotSent && hasSelection(b.selection) {
-		b.drafts[b.view.VoteRef] = ballotDraft{b.step, b.selection, b.remarkField}
+		b.drafts[b.view.VoteRef] = ballotDraft{b.step, b.selection, b.remarkField, b.seen}
 	}
 }
 
@@ -30,6 +33,8 @@ func (b *Ballot) keepDraftInMemory() {
 func (b *Ballot) resumeDraft(v votes.BallotView) {
 	d, here := b.drafts[v.VoteRef]
 	b.step, b.selection, b.remarkField, b.storedOpinionDraft = d.step, d.selection, d.remarkField, ""
+	b.seen = cmp.Or(d.seen, ballotsheet.NewSeen(len(v.Choices)))
+	b.lastDrawnModel = nil
 	b.lastErr = nil // it was about another vote
 	if !here && canStoreDraft(v) {
 		b.restoreDraft(v)
@@ -55,6 +60,7 @@ func (b *Ballot) createRemarkField(text string) {
 	b.remarkField = input.NewTextArea(b.remarkLabel(), "", remarkLines)
 	b.remarkField.SetText(text)
 	b.remarkField.OnChanged = func(string) { b.storeDraft() }
+	b.remarkField.OnFocus(func() { b.overlay.cover.sheet.Reveal(b.remarkField) })
 }
 
 // storeDraft saves the input on the device. It deletes the draft once the ballot was sent or can no longer be sent.

@@ -120,7 +120,7 @@ func TestRemarkIsSentOnlyIfChoiceAcceptsIt(t *testing.T) {
 	b.Open(opinionBallot().VoteRef)
 	b.selectAndAskToConfirm([]int{1})
 	b.remarkField.SetText("Chưa rõ nguồn vốn")
-	b.Back()
+	b.back()
 	b.selectAndAskToConfirm([]int{2})
 	if b.remarkField.Label() != i18n.T("vote.remark_of") || b.remarkField.Text() != "Chưa rõ nguồn vốn" {
 		t.Errorf("%q has %q", b.remarkField.Label(), b.remarkField.Text())
@@ -131,7 +131,7 @@ func TestRemarkIsSentOnlyIfChoiceAcceptsIt(t *testing.T) {
 	if !showsText(canvas, i18n.T("vote.remark_long", poll.MaxRemarkLen, 4*poll.MaxRemarkLen-1)) {
 		t.Error("nothing says that it is too long")
 	}
-	b.Back()
+	b.back()
 	b.selectAndAskToConfirm([]int{0})
 	b.castBallot()
 	wantCalls(t, d.calls, `cast o1 [0] ""`)

@@ -4,16 +4,17 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/canvas"
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/layer"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen/ballotsheet"
 )
 
 func currentScale() float32 { return theme.Scale() }
@@ -32,77 +33,59 @@ func followTimeLeft(chip *widget.Chip, closesAt time.Time) *widget.Chip {
 	return chip
 }
 
-// overlay covers a window with a dark backdrop and a centred panel, or shows only a banner at the bottom. When idle it
-// is empty but never hidden. Fyne forgets a hidden object's canvas within a minute, and the window would then not
-// repaint when a vote starts.
+// overlay shows a ballot in one of two layers: as a page over the whole window at layer.Ballot, or as a banner among
+// the screen's messages. The widget itself holds only the banner. When idle it is empty but never hidden. Fyne forgets
+// a hidden object's canvas within a minute, and the window would then not repaint when a vote starts.
 type overlay struct {
 	fynewidget.BaseWidget
-	backdrop   *inputBlockingBackdrop
-	background *canvas.Rectangle
-	scroll     *widget.Scroll
-	content    fyne.CanvasObject
-	footer     *fyne.Container // stays visible below the scrolled content
-	width      float32
-	banner     *widget.Floating  // holds the content while it is minimised; otherwise nil
-	screen     fyne.CanvasObject // below the overlay; may be nil
-	onChanged  func()            // may be nil
-	status     string            // what a screen reader announces; never the voter's choice
+	cover     *cover
+	content   fyne.CanvasObject // of the banner
+	banner    *widget.Floating  // nil unless the ballot is minimised
+	screen    fyne.CanvasObject // below the overlay; may be nil
+	onChanged func()            // may be nil
+	status    string            // what a screen reader announces; never the voter's choice
 }
 
-func newOverlay() *overlay {
-	l := &overlay{backdrop: newInputBlockingBackdrop(), background: canvas.NewRectangle(nil), scroll: widget.NewScroll(widget.Column(0)), footer: widget.Column(0)}
+func newOverlay(c fyne.Canvas, onBack func()) *overlay {
+	l := &overlay{}
+	l.cover = &cover{owner: l, canvas: c, onBack: onBack, sheet: ballotsheet.New()}
+	l.cover.ExtendBaseWidget(l.cover)
 	l.ExtendBaseWidget(l)
 	return l
 }
 
-// overlayPage is the content of an overlay and its maximum width. The footer may be nil; it stays visible if there is
-// room for the rest.
-type overlayPage struct {
-	content fyne.CanvasObject
-	footer  fyne.CanvasObject
-	width   float32
+// showPage covers the window with a page.
+func (l *overlay) showPage(p ballotsheet.Page) {
+	l.setBanner(nil)
+	l.cover.show(p)
 }
 
-// focusRingMargin is the padding that keeps the focus ring and thick borders from being clipped.
-const focusRingMargin = 5
+// showBanner uncovers the window, and shows content in a banner; nil shows nothing.
+func (l *overlay) showBanner(content fyne.CanvasObject) {
+	l.cover.Hide()
+	l.setBanner(content)
+}
 
-// show displays a page; nil empties the overlay.
-func (l *overlay) show(p *overlayPage, minimized bool) {
-	if l.banner != nil || p != nil && minimized {
-		defer render.CallIfSet(l.onChanged)
+func (l *overlay) setBanner(content fyne.CanvasObject) {
+	if content == nil && l.banner == nil {
+		return // avoid a needless repaint
 	}
-	if p == nil {
-		if l.content == nil {
-			return // avoid a needless repaint
-		}
-		l.content, l.banner = nil, nil
-		l.scroll.SetContentAndScrollToTop(widget.Column(0))
-		l.Refresh()
-		return
+
+	l.content = content
+	l.banner = nil
+	if content != nil {
+		l.banner = widget.NewFloating(content)
 	}
-	if minimized {
-		l.content, l.banner = p.content, widget.NewFloating(p.content)
-		l.Refresh()
-		return
-	}
-	l.footer.Objects = nil
-	if p.footer != nil {
-		l.footer.Objects = []fyne.CanvasObject{p.footer}
-	}
-	l.content, l.width, l.banner = widget.WithPadding(focusRingMargin, focusRingMargin, p.content), p.width, nil
-	l.scroll.SetContentAndScrollToTop(l.content)
 	l.Refresh()
+	render.CallIfSet(l.onChanged)
 }
 
 // Parts returns the objects that hold controls.
 func (l *overlay) Parts() []fyne.CanvasObject {
-	switch {
-	case l.content == nil:
+	if l.banner == nil {
 		return nil
-	case l.banner != nil:
-		return []fyne.CanvasObject{l.banner}
 	}
-	return []fyne.CanvasObject{l.scroll, l.footer}
+	return []fyne.CanvasObject{l.banner}
 }
 
 func (l *overlay) placeBanner(size fyne.Size) {
@@ -114,54 +97,20 @@ func (l *overlay) placeBanner(size fyne.Size) {
 
 // Describe implements a11y.Describer.
 func (l *overlay) Describe() a11y.Description {
-	switch {
-	case l.content == nil:
+	if l.banner == nil {
 		return a11y.Description{}
-	case l.banner != nil:
-		return a11y.Description{Status: l.status}
 	}
-	return a11y.Description{Role: a11y.RoleDialog, Status: l.status}
+	return a11y.Description{Status: l.status}
 }
 
 func (l *overlay) CreateRenderer() fyne.WidgetRenderer { return &overlayRenderer{l} }
 
 type overlayRenderer struct{ *overlay }
 
-func (r *overlayRenderer) Destroy()           {}
-func (r *overlayRenderer) MinSize() fyne.Size { return fyne.NewSize(0, 0) }
-
-func (r *overlayRenderer) Objects() []fyne.CanvasObject {
-	if r.content == nil || r.banner != nil {
-		return r.Parts()
-	}
-	return []fyne.CanvasObject{r.backdrop, r.background, r.scroll, r.footer}
-}
-
-func (r *overlayRenderer) Layout(size fyne.Size) {
-	if r.placeBanner(size); r.content == nil || r.banner != nil {
-		return
-	}
-	edge, pad := theme.Scaled(24), theme.Scaled(28)
-	if size.Width < theme.Scaled(560) {
-		edge, pad = theme.Scaled(8), theme.Scaled(16)
-	}
-	w := min(size.Width-2*edge, theme.Scaled(r.width))
-	// The first pass gives the contents their width, and the second their height.
-	r.content.Resize(fyne.NewSize(w-2*pad, size.Height))
-	r.footer.Resize(fyne.NewSize(w-2*pad, size.Height))
-	footer := r.footer.MinSize().Height
-	if footer > 0 {
-		footer += theme.Scaled(12)
-	}
-	h := min(r.content.MinSize().Height+footer+2*pad, size.Height-2*edge)
-	x, y := (size.Width-w)/2, (size.Height-h)/2
-	r.backdrop.Resize(size)
-	r.background.FillColor, r.background.StrokeColor, r.background.StrokeWidth = theme.Color(theme.Background), theme.Color(theme.SeparatorColor), 1
-	r.background.CornerRadius = theme.Scaled(theme.CornerRadius)
-	render.Place(r.background, x, y, w, h)
-	render.Place(r.scroll, x+pad, y+pad, w-2*pad, h-2*pad-footer)
-	render.Place(r.footer, x+pad, y+h-pad-footer+theme.Scaled(12), w-2*pad, max(footer-theme.Scaled(12), 0))
-}
+func (r *overlayRenderer) Destroy()                     {}
+func (r *overlayRenderer) MinSize() fyne.Size           { return fyne.NewSize(0, 0) }
+func (r *overlayRenderer) Objects() []fyne.CanvasObject { return r.Parts() }
+func (r *overlayRenderer) Layout(size fyne.Size)        { r.placeBanner(size) }
 
 func (r *overlayRenderer) Refresh() {
 	r.Layout(r.Size())
@@ -171,40 +120,74 @@ func (r *overlayRenderer) Refresh() {
 	render.Repaint(r.overlay) // the canvas does not know the new objects yet
 }
 
-// inputBlockingBackdrop absorbs all pointer input, so that nothing below can be pressed by accident.
-type inputBlockingBackdrop struct {
+// cover is the layer that holds the page of a ballot. It focuses no control, so keys that were meant for the covered
+// screen cannot vote.
+type cover struct {
 	fynewidget.BaseWidget
-	background *canvas.Rectangle
+	owner   *overlay
+	canvas  fyne.Canvas
+	onBack  func()
+	sheet   *ballotsheet.Sheet
+	isShown bool
 }
 
-func newInputBlockingBackdrop() *inputBlockingBackdrop {
-	v := &inputBlockingBackdrop{background: canvas.NewRectangle(theme.Color(theme.DialogBackdrop))}
-	v.ExtendBaseWidget(v)
-	return v
+func (c *cover) show(p ballotsheet.Page) {
+	if c.isShown {
+		c.dropFocusOfButton()
+	} else {
+		c.isShown = true
+		c.fillCanvas()
+		layer.Show(c.canvas, layer.Layer{Level: layer.Ballot, Object: c, OnKey: c.onKey})
+	}
+	c.sheet.SetPage(p)
+	c.Refresh()
 }
 
-// Tapped implements fyne.Tappable. A tap outside the panel does nothing.
-func (*inputBlockingBackdrop) Tapped(*fyne.PointEvent) {}
-
-func (*inputBlockingBackdrop) Scrolled(*fyne.ScrollEvent) {}
-
-func (*inputBlockingBackdrop) Dragged(*fyne.DragEvent) {}
-
-func (*inputBlockingBackdrop) DragEnd() {}
-
-func (v *inputBlockingBackdrop) CreateRenderer() fyne.WidgetRenderer {
-	return &backdropRenderer{v.background, fynewidget.NewSimpleRenderer(v.background)}
+// dropFocusOfButton is called before the page is replaced, because Fyne would go on sending keys to a removed button.
+func (c *cover) dropFocusOfButton() {
+	_, isButton := c.canvas.Focused().(interface{ IsHovered() bool })
+	if isButton && layer.TopObject(c.canvas) == fyne.CanvasObject(c) {
+		c.canvas.Unfocus()
+	}
 }
 
-type backdropRenderer struct {
-	background *canvas.Rectangle
-	fyne.WidgetRenderer
+func (c *cover) fillCanvas() {
+	if render.IsMobileDriver() { // the system's bars take the edges
+		c.Move(c.canvas.Content().Position())
+		c.Resize(c.canvas.Content().Size())
+		return
+	}
+	c.Resize(c.canvas.Size())
 }
 
-func (r *backdropRenderer) Refresh() {
-	r.background.FillColor = theme.Color(theme.DialogBackdrop)
-	r.WidgetRenderer.Refresh()
+// Hide removes the layer.
+func (c *cover) Hide() {
+	if c.isShown {
+		c.isShown = false
+		layer.Remove(c.canvas, c)
+		c.sheet.SetPage(ballotsheet.Page{})
+	}
 }
 
-// AcceptsDrag keeps a covered text field from declining the drags of everything over it.
-func (*inputBlockingBackdrop) AcceptsDrag(fyne.Delta) bool { return true }
+func (c *cover) onKey(e *fyne.KeyEvent) {
+	if e.Name == fyne.KeyEscape {
+		c.onBack()
+		return
+	}
+	c.sheet.ScrollByKey(e.Name)
+}
+
+// Describe implements a11y.Describer.
+func (c *cover) Describe() a11y.Description {
+	return a11y.Description{Role: a11y.RoleDialog, Status: c.owner.status}
+}
+
+func (c *cover) CreateRenderer() fyne.WidgetRenderer {
+	background := render.NewRect()
+	layout := func(size fyne.Size) {
+		background.Resize(size)
+		c.sheet.Resize(size)
+	}
+	refresh := func() { render.StyleRect(background, theme.Background, "", 0, 0) }
+	return render.NewRenderer(c, layout, func() fyne.Size { return fyne.Size{} }, refresh, background, c.sheet)
+}

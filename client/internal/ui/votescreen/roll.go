@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen/ballotsheet"
 	"phonghop/client/internal/ui/votescreen/namelist"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
@@ -119,16 +120,18 @@ func (c *ChairPanel) presenceToggle(vote votes.VoteRow, voter votes.VoterRow) fu
 }
 
 // obstaclePage tells the user why they cannot vote, and offers to check in if that is the reason.
-func (b *Ballot) obstaclePage() *overlayPage {
+func (b *Ballot) obstaclePage() ballotsheet.Page {
 	if b.view.Obstacle != meeting.NotPresent {
 		return b.messagePage(icons.Info, theme.NoticeColor, i18n.T("vote.obstacle.title"), i18n.Refusal(string(b.view.Obstacle)))
 	}
 	checkIn := widget.NewButton(i18n.T("vote.obstacle.check_in"), widget.ButtonFilled, func() {
 		b.lastErr = b.actions.CheckIn(b.view.Meeting)
 		b.Refresh()
-	}).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Check).WithDoubleTapGuard()
-	away := widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, b.dismiss).WithHeight(widget.ButtonHeightLarge)
-	objects := append(b.header(), widget.NewBanner(widget.BannerNotice, i18n.T("vote.obstacle.not_checked_in"), "", nil))
-	objects = append(objects, b.refusalBanner()...)
-	return &overlayPage{widget.Column(16, objects...), pane.EqualColumnsOrStack(12, 130, away, checkIn), narrowPageWidth}
+	}).WithDoubleTapGuard()
+	away := widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, b.dismiss)
+
+	p := b.newPage("obstacle")
+	p.Body = widget.NewBanner(widget.BannerNotice, i18n.T("vote.obstacle.not_checked_in"), "", nil)
+	p.Buttons = []*widget.Button{away, checkIn}
+	return p
 }

@@ -21,7 +21,7 @@ func TestSecretChoiceIsNeverSpokenUnasked(t *testing.T) {
 	}
 	choice := translatePhrase(view.Choices[0].Label)
 	r.PressButton(choice)
-	r.Find("heading " + choice) // the voter can read it
+	r.Find("text " + i18n.T("vote.yours", choice)) // the voter can read it
 	focused := []string{r.Focused()}
 	r.MoveTo("button " + i18n.T("vote.send"))
 	b.castBallot()

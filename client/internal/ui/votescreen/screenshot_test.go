@@ -33,9 +33,10 @@ var (
 func showBallot(t *testing.T, actions *fakeBallotActions, o theme.Options, size fyne.Size) (*Ballot, fyne.Canvas) {
 	t.Helper()
 	uitest.App(o)
-	b := NewBallot(actions, actions)
+	w := test.NewTempWindow(t, nil)
+	b := NewBallot(w.Canvas(), actions, actions)
 	page := widget.WithPadding(24, 24, widget.NewText(strings.Repeat("Trang tài liệu đang đọc. ", 60), widget.StyleBody))
-	w := test.NewTempWindow(t, container.NewStack(container.NewClip(page), b.Object()))
+	w.SetContent(container.NewStack(container.NewClip(page), b.Object()))
 	w.SetPadded(false)
 	w.Resize(size)
 	b.Refresh()

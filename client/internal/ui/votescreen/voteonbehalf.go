@@ -3,14 +3,17 @@ package votescreen
 import (
 	"fyne.io/fyne/v2"
 
+	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen/ballotsheet"
 	"phonghop/client/internal/ui/votescreen/namelist"
 	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/client/internal/ui/votescreen/tallyform"
@@ -22,12 +25,11 @@ import (
 // afterwards: it stays hidden, or it is the last one and may close the vote.
 func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) {
 	leave := func() { c.stack.Back() }
-	objects := []fyne.CanvasObject{widget.NewText(voter.Name, widget.StyleHeading), widget.NewText(vote.Question, widget.StyleBody)}
+	var answers []*ballotbutton.Button
 	remark := input.NewTextArea(i18n.T("vote.for.remark"), "", 3)
 	typed := pane.NewDraft(c.draftStore, "remark/"+opinionDraftStorageKey(vote.VoteRef)+"/"+string(voter.ID), remark)
 	remarks := false
 	for i, choice := range vote.Choices {
-		tone := resultview.Appearance(choice.Side)
 		remarks = remarks || choice.RequiresRemark
 		send := func() {
 			b := poll.Ballot{Marks: []int{i}}
@@ -41,7 +43,7 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 			leave() // errors are shown on the vote's page
 			c.showCommandResult(err)
 		}
-		objects = append(objects, widget.NewButton(translatePhrase(choice.Label), widget.ButtonTinted, func() {
+		answers = append(answers, ballotbutton.New(resultview.Appearance(choice.Side), translatePhrase(choice.Label), "", func() {
 			if vote.Mode == poll.NamesShownLive && len(vote.NotYetVoted) > 1 {
 				widget.IgnoreSecondTap() // it would select a name below the page
 				send()
@@ -49,13 +51,25 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 			}
 			c.confirm(widget.Confirmation{Title: i18n.T("vote.for.ask", voter.Name, translatePhrase(choice.Label)), HelpText: i18n.T("vote.for.help"),
 				YesLabel: i18n.T("vote.for.yes"), NoLabel: i18n.T("common.cancel")}, send)
-		}).WithHeight(widget.ButtonHeightLarge).WithIcon(tone.Icon()))
+		}))
+	}
+
+	page := ballotsheet.Page{
+		Title:     i18n.T("vote.for.title"),
+		LinkLabel: i18n.T("common.cancel"),
+		LinkIcon:  icons.X,
+		OnLink:    func() { typed.Discard(); leave() },
+		Above:     []fyne.CanvasObject{widget.NewText(voter.Name, widget.StyleHeading)},
+		Question:  vote.Question,
+		Answers:   ballotsheet.OneOf(answers),
 	}
 	if remarks {
-		objects = append(objects[:2:2], append([]fyne.CanvasObject{remark}, objects[2:]...)...)
+		page.Below = []fyne.CanvasObject{remark}
 	}
-	footer := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { typed.Discard(); leave() }))
-	c.stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("vote.for.title"), leave, footer, objects...), IsPanel: c.isAtDesk})
+
+	sheet := ballotsheet.New()
+	sheet.SetPage(page)
+	c.stack.Push(pane.Page{Object: sheet, IsPanel: c.isAtDesk})
 }
 
 // enteredBallotRows lists the entered ballots, so that a secretary can check and correct them.

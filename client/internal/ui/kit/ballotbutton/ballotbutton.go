@@ -2,6 +2,8 @@
 package ballotbutton
 
 import (
+	"strings"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -19,11 +21,12 @@ const (
 	AppearanceFor                       // a vote for the proposal
 	AppearanceAgainst                   // a vote against the proposal
 	AppearanceNeutral                   // neither for nor against
+	AppearanceSecret                    // any answer of a secret ballot: no colour, and no icon
 )
 
-// Icon returns the icon of the ballot answer.
+// Icon returns the icon of the ballot answer, or "" for AppearanceSecret.
 func (t Appearance) Icon() icons.Name {
-	return [...]icons.Name{icons.Vote, icons.Check, icons.X, icons.Circle}[t]
+	return [...]icons.Name{icons.Vote, icons.Check, icons.X, icons.Circle, ""}[t]
 }
 
 // Colors returns the foreground colour and the pale background colour of the ballot answer.
@@ -35,13 +38,31 @@ func (t Appearance) Colors() (foreground, background fyne.ThemeColorName) {
 		return theme.NegativeColor, theme.NegativeBackground
 	case AppearanceNeutral:
 		return theme.AbstainColor, theme.GreyBackground
+	case AppearanceSecret:
+		return theme.Foreground, theme.CardBackground
 	case AppearancePlain:
 	}
 	return theme.AccentColor, theme.AccentBackground
 }
 
-// Button is a large button for one ballot answer. The icon is above the label if the button is wide enough,
-// otherwise beside it. The minimum height is 150, or 88 with the icon beside the label.
+// Density says how much room a Button takes around its label.
+type Density int
+
+// The densities, from the one that takes the most room.
+const (
+	Roomy   Density = iota // with the icon above the label
+	Compact                // without the icon
+	Tight                  // with body text, and almost no padding
+)
+
+// Shape is the part of a Button's look that its container chooses to fit the available room.
+type Shape struct {
+	Density Density
+	// IsListRow puts the text at the left, after a circle that is checked while the answer is selected.
+	IsListRow bool
+}
+
+// Button is a large button for one ballot answer. It is at least 48 units high.
 type Button struct {
 	widget.Pressable
 	// OnTapped is called on a press.
@@ -50,160 +71,191 @@ type Button struct {
 	Subject string
 
 	appearance      Appearance
-	icon            icons.Name
-	label           string
-	subtitle        string
+	label, subtitle string
 	selected        bool
-	asListRow       bool
-	iconBesideLabel bool
+	shape           Shape
 }
 
-// New creates the button for one ballot answer.
-func New(tone Appearance, label string, onTapped func()) *Button {
-	b := &Button{appearance: tone, icon: tone.Icon(), label: label, OnTapped: onTapped}
+// New creates the button for one ballot answer. subtitle is a smaller second text, and may be empty.
+func New(appearance Appearance, label, subtitle string, onTapped func()) *Button {
+	b := &Button{appearance: appearance, label: label, subtitle: subtitle, OnTapped: onTapped}
 	b.OnPress = func() { render.CallIfSet(b.OnTapped) }
 	b.ExtendBaseWidget(b)
 	return b
 }
 
-// AsListRow styles the button as a list row, at least 72 units high, with a smaller second line and a circle that is
-// checked when selected.
-func (b *Button) AsListRow(subtitle string) *Button {
-	b.asListRow, b.subtitle, b.icon = true, subtitle, icons.Circle
-	b.Refresh()
-	return b
-}
-
-// WithIconBesideLabel puts the icon beside the label at any width. The minimum height becomes 88.
-func (b *Button) WithIconBesideLabel() *Button {
-	b.iconBesideLabel = true
-	b.Refresh()
-	return b
-}
-
-// SetSelected sets whether the answer is selected.
-func (b *Button) SetSelected(selected bool) {
-	b.selected = selected
-	if b.asListRow {
-		b.icon = map[bool]icons.Name{true: icons.CircleCheck, false: icons.Circle}[selected]
+// SetShape changes the button's shape.
+func (b *Button) SetShape(shape Shape) {
+	if b.shape != shape {
+		b.shape = shape
+		b.Refresh()
 	}
-	b.Refresh()
+}
+
+// SetSelected sets whether the answer is selected. Only a list row shows it.
+func (b *Button) SetSelected(selected bool) {
+	if b.selected != selected {
+		b.selected = selected
+		b.Refresh()
+	}
 }
 
 // Selected reports whether the answer is selected.
 func (b *Button) Selected() bool { return b.selected }
 
-// IsListRow reports whether AsListRow was called.
-func (b *Button) IsListRow() bool { return b.asListRow }
+// IsListRow reports whether the button has the shape of a list row.
+func (b *Button) IsListRow() bool { return b.shape.IsListRow }
 
 // LabelText returns the answer's label.
 func (b *Button) LabelText() string { return b.label }
 
-const minWidthForIconAboveLabel = 220 // from this width the icon is above the label
-
-type ballotMetrics struct {
-	iconBesideLabel             bool
-	padding, iconSize           float32
-	textX, textWidth            float32
-	labelHeight, subtitleHeight float32
-	height, textHeight          float32
+// metrics are the scaled lengths of a shape.
+type metrics struct {
+	padX, padY, minHeight float32
+	iconSize              float32 // 0 without an icon
+	textX                 float32
+	iconHeight            float32 // of an icon above the label, with its gap
 }
 
-func (b *Button) styles() (label, subtitle widget.Style) {
-	strong, _ := b.appearance.Colors()
-	label = widget.Style{Size: theme.HeadingTextSize, Bold: true, Color: strong, Align: fyne.TextAlignCenter}
-	if b.asListRow {
-		label.Size = theme.CardTitleTextSize
-		if !b.selected {
-			label.Color = theme.Foreground
-		}
+func (s Shape) metrics(hasIcon bool) metrics {
+	m := metrics{padX: theme.Scaled(10), padY: theme.Scaled(8), minHeight: theme.Scaled(56)}
+	switch s.Density {
+	case Roomy:
+		m.padY = theme.Scaled(10)
+		m.minHeight = theme.Scaled(84)
+	case Tight:
+		m.padX = theme.Scaled(4)
+		m.padY = theme.Scaled(2)
+		m.minHeight = theme.MinTouchTarget
+	case Compact:
 	}
-	return label, widget.StyleSecondary.Colored(theme.SecondaryTextColor)
-}
 
-func (b *Button) measure(width float32, label, subtitle *widget.Text) ballotMetrics {
-	p := ballotMetrics{iconBesideLabel: b.asListRow || b.iconBesideLabel || width < theme.Scaled(minWidthForIconAboveLabel), padding: theme.Scaled(16), iconSize: theme.Scaled(52)}
-	minimum := float32(150)
+	m.textX = m.padX
 	switch {
-	case b.asListRow:
-		p.iconSize, minimum = theme.Scaled(28), 72
-	case p.iconBesideLabel:
-		p.iconSize, minimum = theme.Scaled(36), 88
+	case s.IsListRow:
+		m.iconSize = theme.Scaled(20)
+		m.textX += m.iconSize + m.padX
+		m.minHeight = min(m.minHeight, theme.Scaled(64))
+	case s.Density == Roomy && hasIcon:
+		m.iconSize = theme.Scaled(32)
+		m.iconHeight = m.iconSize + theme.Scaled(4)
 	}
-	p.textX, p.textWidth = p.padding, width-2*p.padding
-	if p.iconBesideLabel {
-		p.textX += p.iconSize + p.padding
-		p.textWidth -= p.iconSize + p.padding
-	}
-	p.textWidth = max(p.textWidth, 1)
-	p.labelHeight = label.HeightFor(p.textWidth)
-	if b.subtitle != "" {
-		p.subtitleHeight = subtitle.HeightFor(p.textWidth)
-	}
-	p.textHeight = p.labelHeight + p.subtitleHeight
-	content := p.textHeight
-	if !p.iconBesideLabel {
-		content += p.iconSize + theme.Scaled(12)
-	}
-	p.height = max(theme.Scaled(minimum), content+theme.Scaled(28))
-	return p
+	return m
 }
 
-func (b *Button) texts() (label, subtitle *widget.Text) {
-	ws, bs := b.styles()
-	return widget.NewText(b.label, ws), widget.NewText(b.subtitle, bs)
+func (m metrics) textWidth(buttonWidth float32) float32 { return max(buttonWidth-m.textX-m.padX, 1) }
+
+// MinHeight returns the least height of a button of this shape.
+func (s Shape) MinHeight() float32 { return s.metrics(false).minHeight }
+
+func (b *Button) metrics(shape Shape) metrics { return shape.metrics(b.appearance.Icon() != "") }
+
+func (b *Button) styles(shape Shape) (label, subtitle widget.Style) {
+	label = widget.StyleCardTitle
+	subtitle = widget.StyleSecondary
+	if shape.Density == Tight {
+		label = widget.StyleStrong
+	}
+	if !shape.IsListRow {
+		label = label.Centered()
+		subtitle = subtitle.Centered()
+	}
+	if !shape.IsListRow || b.selected {
+		label.Color, _ = b.appearance.Colors()
+	}
+	return label, subtitle
 }
 
-// HeightFor implements widget.Wrapping.
-func (b *Button) HeightFor(width float32) float32 {
-	word, below := b.texts()
-	return b.measure(width, word, below).height
+// HeightIn returns the height that the button would need with a shape and a width.
+func (b *Button) HeightIn(shape Shape, width float32) float32 {
+	m := b.metrics(shape)
+	label, subtitle := b.styles(shape)
+	height := widget.NewText(b.label, label).HeightFor(m.textWidth(width))
+	height += widget.NewText(b.subtitle, subtitle).HeightFor(m.textWidth(width))
+	return max(m.minHeight, m.iconHeight+height+2*m.padY)
+}
+
+// WidthsIn returns the widths that the button would need with a shape: to break no word of its label, and to keep the
+// label on one line.
+func (b *Button) WidthsIn(shape Shape) (wholeWords, oneLine float32) {
+	m := b.metrics(shape)
+	style, _ := b.styles(shape)
+	for word := range strings.FieldsSeq(b.label) {
+		wholeWords = max(wholeWords, style.Measure(word).Width)
+	}
+	return wholeWords + m.textX + m.padX, style.Measure(b.label).Width + m.textX + m.padX
+}
+
+// HeightFor implements widget.HeightForWidthProvider.
+func (b *Button) HeightFor(width float32) float32 { return b.HeightIn(b.shape, width) }
+
+// colors returns the colours and the border's width. A secret answer has the same ones whether or not it is selected.
+func (b *Button) colors() (fill, border fyne.ThemeColorName, stroke float32) {
+	strong, soft := b.appearance.Colors()
+	switch {
+	case b.appearance == AppearanceSecret, b.shape.IsListRow && !b.selected:
+		return theme.CardBackground, theme.BorderColor, 2
+	case b.shape.IsListRow:
+		return soft, strong, 3
+	}
+	return soft, strong, 2
+}
+
+func (b *Button) icon() (icons.Name, fyne.ThemeColorName) {
+	color, _ := b.appearance.Colors()
+	if b.appearance == AppearanceSecret {
+		color = theme.SecondaryTextColor
+	}
+
+	switch {
+	case b.shape.IsListRow && b.selected:
+		return icons.CircleCheck, color
+	case b.shape.IsListRow:
+		return icons.Circle, color
+	case b.shape.Density == Roomy:
+		return b.appearance.Icon(), color
+	}
+	return "", color
 }
 
 // CreateRenderer implements fyne.Widget.
 func (b *Button) CreateRenderer() fyne.WidgetRenderer {
-	background, ring, icon := render.NewRect(), render.NewRect(), render.NewIconRaster()
-	word, below := b.texts()
+	background := render.NewRect()
+	ring := render.NewRect()
+	icon := render.NewIconRaster()
+	label := widget.NewText(b.label, widget.Style{})
+	subtitle := widget.NewText(b.subtitle, widget.Style{})
+
 	layout := func(size fyne.Size) {
-		p := b.measure(size.Width, word, below)
 		render.Place(background, 0, 0, size.Width, size.Height)
 		widget.PlaceFocusRing(ring, size)
-		align := fyne.TextAlignCenter
-		top := (size.Height - p.textHeight) / 2
-		if p.iconBesideLabel {
-			align = fyne.TextAlignLeading
-			render.Place(icon, p.padding, (size.Height-p.iconSize)/2, p.iconSize, p.iconSize)
+
+		m := b.metrics(b.shape)
+		width := m.textWidth(size.Width)
+		labelHeight := label.HeightFor(width)
+		subtitleHeight := subtitle.HeightFor(width)
+		top := (size.Height - m.iconHeight - labelHeight - subtitleHeight) / 2
+		if b.shape.IsListRow {
+			render.Place(icon, m.padX, (size.Height-m.iconSize)/2, m.iconSize, m.iconSize)
 		} else {
-			total := p.iconSize + theme.Scaled(12) + p.textHeight
-			render.Place(icon, (size.Width-p.iconSize)/2, (size.Height-total)/2, p.iconSize, p.iconSize)
-			top = (size.Height-total)/2 + p.iconSize + theme.Scaled(12)
+			render.Place(icon, (size.Width-m.iconSize)/2, top, m.iconSize, m.iconSize)
 		}
-		ws, bs := b.styles()
-		ws.Align, bs.Align = align, align
-		word.SetStyle(ws)
-		below.SetStyle(bs)
-		render.Place(word, p.textX, top, p.textWidth, p.labelHeight)
-		render.Place(below, p.textX, top+p.labelHeight, p.textWidth, p.subtitleHeight)
+		render.Place(label, m.textX, top+m.iconHeight, width, labelHeight)
+		render.Place(subtitle, m.textX, top+m.iconHeight+labelHeight, width, subtitleHeight)
 	}
 	refresh := func() {
-		strong, soft := b.appearance.Colors()
-		edge, stroke := strong, float32(2)
-		if b.asListRow {
-			edge, soft = theme.BorderColor, theme.CardBackground
-			if b.selected {
-				_, soft = b.appearance.Colors()
-				edge, stroke = strong, 3
-			}
-		}
-		if b.IsHovered() && !b.Disabled() {
+		fill, border, stroke := b.colors()
+		if b.IsHovered() && b.appearance != AppearanceSecret { // a mouse rests on the chosen answer
 			stroke = 3
 		}
-		render.StyleRect(background, soft, edge, stroke, theme.CornerRadius)
+		render.StyleRect(background, fill, border, stroke, theme.CornerRadius)
 		b.PaintFocusRing(ring, theme.CornerRadius+3)
-		icon.Set(b.icon, strong)
+		icon.Set(b.icon())
+
+		labelStyle, subtitleStyle := b.styles(b.shape)
+		label.SetStyle(labelStyle)
+		subtitle.SetStyle(subtitleStyle)
 	}
-	minimum := func() fyne.Size {
-		return fyne.NewSize(theme.Scaled(120), b.HeightFor(max(b.Size().Width, theme.Scaled(120))))
-	}
-	return render.NewRenderer(b, layout, minimum, refresh, ring, background, icon.Raster, word, below)
+	minimum := func() fyne.Size { return fyne.NewSquareSize(theme.MinTouchTarget) } // the container measures it
+	return render.NewRenderer(b, layout, minimum, refresh, ring, background, icon.Raster, label, subtitle)
 }
