@@ -17,6 +17,7 @@ func TestBallotCoversANoteThatIsBeingTyped(t *testing.T) {
 	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
 	b.visit(h.proxyURL + "/")
 	b.signIn(delegate)
+	b.followPresenter(h.renderReferencePages(), 1)
 
 	b.tapAndExpect(button("reader.pen"), button("ink.read"))
 	page := b.waitForControl(pageRegion(1))

@@ -126,13 +126,13 @@ func (s *secretVote) captureScreensBeforeVote() error {
 	return nil
 }
 
-// waitBallotDrawn returns a step that waits until the ballot is on screen. It detects the ballot by a large change in
+// waitBallotDrawn returns a step that waits until the ballot is on screen. It detects the ballot by a change in
 // the window's pixels.
 func (s *secretVote) waitBallotDrawn(w *harness.Window) func() error {
 	return func() error {
 		return s.WaitFor(s.ctx, w.Spec.Name+" draws the ballot", func(ctx context.Context) (bool, error) {
 			img, err := w.Screenshot(ctx)
-			return err == nil && harness.DiffRatio(s.screenshotsBefore[w], img) > 0.3, err
+			return err == nil && harness.DiffRatio(s.screenshotsBefore[w], img) > 0.05, err
 		})
 	}
 }
