@@ -28,7 +28,10 @@ import (
 
 var (
 	smallTabletSize = fyne.NewSize(1024, 768)
-	ballotScreens   = []fyne.Size{{Width: 360, Height: 740}, {Width: 740, Height: 360}, smallTabletSize, {Width: 1180, Height: 820}, {Width: 768, Height: 1024}}
+	ballotScreens   = []fyne.Size{
+		{Width: 360, Height: 740}, {Width: 740, Height: 360}, // a phone
+		smallTabletSize, {Width: 1180, Height: 820}, {Width: 768, Height: 1024},
+	}
 )
 
 // forEachScreen runs check at every text size, on every screen and in both languages.
@@ -115,7 +118,9 @@ func assertAnswersInView(t *testing.T, c fyne.Canvas) {
 
 func assertTextInView(t *testing.T, c fyne.Canvas, text string) {
 	t.Helper()
-	if !slices.ContainsFunc(visibleOfKind(c, "widget.Text"), func(e uitest.Element) bool { return e.H >= 18 && strings.Contains(e.Text, text) }) {
+	const minLineHeight = 18
+	showsLine := func(e uitest.Element) bool { return e.H >= minLineHeight && strings.Contains(e.Text, text) }
+	if !slices.ContainsFunc(visibleOfKind(c, "widget.Text"), showsLine) {
 		t.Errorf("%q is not in view", text)
 	}
 }
