@@ -5,10 +5,14 @@ import (
 	"testing/synctest"
 	"time"
 
+	"fyne.io/fyne/v2"
+
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
 )
 
@@ -73,4 +77,38 @@ func TestCommandIsConfirmedOnlyAfterTheServersAnswer(t *testing.T) {
 			}
 		})
 	}
+}
+
+// openBallot is a ballot that covers the window until it is closed.
+type openBallot struct {
+	screentest.FakeBallotOverlay
+	isOpen bool
+}
+
+func (b *openBallot) IsModal() bool { return b.isOpen }
+
+func TestErrorOutlastsTheBallotThatHidesIt(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ballot := &openBallot{isOpen: true}
+		options := screentest.VietnameseOptions(1)
+		options.Consoles.Ballot = func(fyne.Window, func(votes.BallotView)) shell.BallotOverlay { return ballot }
+		s := screentest.New(t, screentest.SignedInFake(), options, screentest.TabletSize)
+		waitAMinute := func() {
+			end := time.Now().Add(time.Minute)
+			for s.RunOneQueuedFunc(time.Until(end)) {
+			}
+		}
+
+		s.ShowError("Không lưu được.")
+		waitAMinute()
+		if !s.ShowsText("Không lưu được.") {
+			t.Error("the error went before anybody could read it")
+		}
+
+		ballot.isOpen = false
+		waitAMinute()
+		if s.ShowsText("Không lưu được.") {
+			t.Error("the error stays after the ballot")
+		}
+	})
 }
