@@ -95,7 +95,7 @@ func (c serveCommand) serveCluster(ctx context.Context, options app.Options, out
 		return err
 	}
 	defer func() { err = errors.Join(err, release()) }()
-	tools, err := app.OpenDocumentTools(c.DataDir, options.Log)
+	tools, err := app.OpenDocumentTools(c.DataDir, c.sandboxPolicy(), options.Log)
 	if err != nil {
 		return err
 	}

@@ -17,6 +17,7 @@ import (
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/secretkey"
 	"phonghop/server/internal/cluster"
+	"phonghop/server/internal/document/sandbox"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/ops/backup"
 	"phonghop/server/internal/store/blob/s3"
@@ -31,6 +32,8 @@ type serveCommand struct {
 	DatabaseURL      string `name:"database" help:"Use PostgreSQL instead of SQLite: postgres://USER:PASSWORD@HOST/NAME. Without --cluster, documents, keys and secret ballots stay in the data folder. Prefer the environment variable." placeholder:"URL" env:"PHONGHOP_DATABASE"`
 	DocumentStoreURL string `name:"files" help:"Store documents in an S3-compatible store, s3://BUCKET/FOLDER?endpoint=https://HOST, with credentials from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Each room needs its own bucket or folder. With --cluster it may also be the absolute path of a shared folder. The default is the data folder or, with --cluster, the database." placeholder:"URL" env:"PHONGHOP_FILES"`
 	BackupDir        string `name:"backups" help:"Where to write the encrypted backups; use another disk or a share. The default is the folder backups in the data folder; - turns them off." type:"path" placeholder:"DIR" env:"PHONGHOP_BACKUPS"`
+
+	RequireSandbox bool `name:"require-sandbox" help:"If the bubblewrap sandbox does not work, refuse office files and HEIC photos and do not recognise text, instead of running those programs unconfined. The installed Linux service sets it." env:"PHONGHOP_REQUIRE_SANDBOX"`
 
 	ClusterAddr string `name:"cluster" help:"Run as a cluster node that serves all rooms of --database. Other nodes connect to this HOST:PORT; block it for everyone else. Create rooms with add-room." placeholder:"ADDR" env:"PHONGHOP_CLUSTER"`
 
@@ -78,6 +81,13 @@ func (c serveCommand) newBackupScheduler(log *slog.Logger) *backup.Scheduler {
 	return &backup.Scheduler{DataDir: c.DataDir, BackupDir: folder, Log: log}
 }
 
+func (c serveCommand) sandboxPolicy() sandbox.Policy {
+	if c.RequireSandbox {
+		return sandbox.Required
+	}
+	return sandbox.Optional
+}
+
 // backupDir resolves the value of --backups to a directory, or "" if backups are off.
 func backupDir(output, dataDir string) string {
 	switch filepath.Base(output) {
@@ -122,7 +132,13 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 // serve runs a standalone server for the room in the data folder.
 func (c serveCommand) serve(ctx context.Context, options app.Options, out io.Writer) (err error) {
 	log := options.Log
-	f, err := app.Open(ctx, app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL}, log)
+	location := app.RoomStorageLocation{
+		Dir:              c.DataDir,
+		DatabaseURL:      c.DatabaseURL,
+		DocumentStoreURL: c.DocumentStoreURL,
+		Sandbox:          c.sandboxPolicy(),
+	}
+	f, err := app.Open(ctx, location, log)
 	if err != nil {
 		return err
 	}

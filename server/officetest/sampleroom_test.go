@@ -20,6 +20,7 @@ import (
 	libreoffice "phonghop/server/internal/document/convert/office"
 	"phonghop/server/internal/document/pdf"
 	"phonghop/server/internal/document/pdf/pdftest"
+	"phonghop/server/internal/document/sandbox"
 	"phonghop/server/internal/signing"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
@@ -47,7 +48,7 @@ func startSampleRoom(t *testing.T, now time.Time) *office {
 		must := (&office{t: t}).must
 		pool, err := pdf.NewPool(pdf.Config{CacheDir: pdftest.CacheDir(), Workers: 1})
 		must(err)
-		converter, err := libreoffice.Open(filepath.Join(dir, "office"), pool, slog.New(slog.DiscardHandler))
+		converter, err := libreoffice.Open(filepath.Join(dir, "office"), pool, sandbox.Optional, slog.New(slog.DiscardHandler))
 		must(err)
 		return servertest.OpenWithTools(t, dir, now, pool, converter, func(s *app.Services) {
 			_, err := sample.Seed(t.Context(), s, now, nil)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/secretkey"
+	"phonghop/server/internal/document/sandbox"
 	"phonghop/server/internal/notify/reminder"
 	"phonghop/server/internal/roomclock"
 	"phonghop/server/internal/store/postgres"
@@ -39,6 +40,8 @@ type RoomStorageLocation struct {
 	// DocumentTools are shared by all rooms of the process. If this field is nil, the room starts a separate set of
 	// tools.
 	DocumentTools *DocumentTools
+	// Sandbox is the policy for the tools that the room starts if DocumentTools is nil.
+	Sandbox sandbox.Policy
 	// ClockSource and Now are optional; see Dependencies.
 	ClockSource roomclock.Source
 	Now         func() time.Time

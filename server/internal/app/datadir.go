@@ -12,6 +12,7 @@ import (
 	"phonghop/server/internal/document/convert/office"
 	"phonghop/server/internal/document/ocr"
 	"phonghop/server/internal/document/pdf"
+	"phonghop/server/internal/document/sandbox"
 	"phonghop/server/internal/store/sqlite/ballots"
 )
 
@@ -51,16 +52,16 @@ type DocumentTools struct {
 }
 
 // OpenDocumentTools starts the tools, with their caches under folder.
-func OpenDocumentTools(folder string, log *slog.Logger) (t *DocumentTools, err error) {
+func OpenDocumentTools(folder string, policy sandbox.Policy, log *slog.Logger) (t *DocumentTools, err error) {
 	t = &DocumentTools{trustDir: filepath.Join(folder, "authorities")}
 	t.pdfPool, err = pdf.NewPool(pdf.Config{CacheDir: filepath.Join(folder, "cache", "code")})
 	if err != nil {
 		return nil, err
 	}
-	if t.ocr, err = ocr.Open(filepath.Join(folder, "cache", "ocr"), log); err != nil {
+	if t.ocr, err = ocr.Open(filepath.Join(folder, "cache", "ocr"), policy, log); err != nil {
 		return nil, errors.Join(fmt.Errorf("prepare text recognition: %w", err), t.pdfPool.Close())
 	}
-	if t.converter, err = office.Open(filepath.Join(folder, "cache", "office"), t.pdfPool, log); err != nil {
+	if t.converter, err = office.Open(filepath.Join(folder, "cache", "office"), t.pdfPool, policy, log); err != nil {
 		return nil, errors.Join(fmt.Errorf("open the office converter: %w", err), t.pdfPool.Close())
 	}
 	return t, nil
@@ -119,7 +120,7 @@ func (f *DataDir) open(ctx context.Context, location RoomStorageLocation, deps D
 		deps.Ballots = f.ballotStore
 	}
 	if f.documentTools = location.DocumentTools; f.documentTools == nil {
-		if f.documentTools, err = OpenDocumentTools(f.Path, log); err != nil {
+		if f.documentTools, err = OpenDocumentTools(f.Path, location.Sandbox, log); err != nil {
 			return err
 		}
 		f.ownsDocumentTools = true

@@ -22,6 +22,7 @@ import (
 
 	"phonghop/server/internal/app"
 	"phonghop/server/internal/cluster"
+	"phonghop/server/internal/document/sandbox"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/postgres/pgtest"
 	"phonghop/shared/domain/roster"
@@ -49,7 +50,7 @@ func openTestRooms(t *testing.T, names ...string) (out []*testRoom) {
 		t.Fatal(err)
 	}
 	t.Cleanup(registry.Close)
-	tools, err := app.OpenDocumentTools(filepath.Join(folder, "data"), log)
+	tools, err := app.OpenDocumentTools(filepath.Join(folder, "data"), sandbox.Optional, log)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -313,7 +314,7 @@ func TestPersonIDConflict(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(registry.Close)
-	tools, err := app.OpenDocumentTools(filepath.Join(folder, "data"), log)
+	tools, err := app.OpenDocumentTools(filepath.Join(folder, "data"), sandbox.Optional, log)
 	if err != nil {
 		t.Fatal(err)
 	}

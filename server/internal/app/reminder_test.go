@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/server/internal/document/sandbox"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/reminder"
 	"phonghop/shared/domain/task"
@@ -29,14 +30,14 @@ func TestReminderIDsAreScopedByRoom(t *testing.T) {
 		t.Fatal(err)
 	}
 	log, names := slog.New(slog.DiscardHandler), []string{"Phòng số 1", "Phòng số 2"}
-	tools, err := OpenDocumentTools(t.TempDir(), log)
+	tools, err := OpenDocumentTools(t.TempDir(), sandbox.Optional, log)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = tools.Close() }()
 	var notifiers []reminder.Notifier
 	for _, name := range names {
-		f, err := Open(t.Context(), RoomStorageLocation{Dir: t.TempDir(), DocumentTools: tools}, log)
+		f, err := Open(t.Context(), RoomStorageLocation{Dir: t.TempDir(), DocumentTools: tools}, sandbox.Optional, log)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -24,6 +24,7 @@ const (
 	CodeErased                  Code = "document_erased"           // erased; uploading the same bytes again needs permission
 	CodeLibreOfficeMissing      Code = "libreoffice_missing"       // LibreOffice is not installed: convert the file to PDF
 	CodeHEICDecoderMissing      Code = "heic_decoder_missing"      // iPhone photo, and libheif is not installed: upload it as JPG
+	CodeSandboxUnavailable      Code = "sandbox_unavailable"       // the required sandbox does not work: convert the file to PDF or JPG
 	CodeCannotExportAnnotations Code = "cannot_export_annotations" // cannot be exported with annotations
 )
 

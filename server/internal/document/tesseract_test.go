@@ -13,6 +13,7 @@ import (
 	"phonghop/server/internal/document/ocr"
 	"phonghop/server/internal/document/pdf"
 	"phonghop/server/internal/document/pdf/pdftest"
+	"phonghop/server/internal/document/sandbox"
 	"phonghop/test/prereq"
 )
 
@@ -35,7 +36,7 @@ func TestScansHaveNoTextBeforeRecognition(t *testing.T) {
 
 // The page is turned with /Rotate, so its image is sideways or upside down as displayed.
 func TestTesseractReadsScanInEveryOrientation(t *testing.T) {
-	engine, err := ocr.Open(t.TempDir(), slog.New(slog.DiscardHandler))
+	engine, err := ocr.Open(t.TempDir(), sandbox.Optional, slog.New(slog.DiscardHandler))
 	if err == nil && !engine.IsAvailable() {
 		prereq.SkipOrFailIfMissing(t, errors.New("tesseract-ocr-vie"))
 	}

@@ -11,6 +11,7 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/convert/office"
 	"phonghop/server/internal/document/pdf"
+	"phonghop/server/internal/document/sandbox"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/store/sqlite"
 )
@@ -30,7 +31,7 @@ func newUploader(dir string, pool *pdf.Pool) (*uploader, error) {
 		return nil, err
 	}
 	officeDir := filepath.Join(dir, "office")
-	converter, err := office.Open(officeDir, pool, slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn})))
+	converter, err := office.Open(officeDir, pool, sandbox.Optional, slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn})))
 	if err != nil {
 		return nil, err
 	}

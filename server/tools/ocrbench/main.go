@@ -27,6 +27,7 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/ocr"
 	"phonghop/server/internal/document/pdf"
+	"phonghop/server/internal/document/sandbox"
 )
 
 // Targets.
@@ -90,7 +91,7 @@ func (b *benchmark) run(ctx context.Context, pages int, seed uint64, folder stri
 		return err
 	}
 	defer os.RemoveAll(b.dir)
-	if b.engine, err = ocr.Open(filepath.Join(b.dir, "ocr"), slog.Default()); err != nil || !b.engine.IsAvailable() {
+	if b.engine, err = ocr.Open(filepath.Join(b.dir, "ocr"), sandbox.Optional, slog.Default()); err != nil || !b.engine.IsAvailable() {
 		return errors.Join(err, errors.New("cannot run Tesseract"))
 	}
 	b.engine.UseNormalPriority()

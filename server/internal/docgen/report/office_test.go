@@ -15,6 +15,7 @@ import (
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/convert/office"
+	"phonghop/server/internal/document/sandbox"
 	"phonghop/test/prereq"
 )
 
@@ -81,7 +82,7 @@ func TestDOCXAndPDFHaveSameLayout(t *testing.T) {
 	if looks := os.Getenv("PHONGHOP_PAPERS"); looks != "" {
 		dir = looks
 	}
-	c, err := office.Open(t.TempDir(), nil, slog.New(slog.NewTextHandler(t.Output(), nil)))
+	c, err := office.Open(t.TempDir(), nil, sandbox.Optional, slog.New(slog.NewTextHandler(t.Output(), nil)))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,6 +15,7 @@ import (
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/decree30/decree30test"
 	"phonghop/server/internal/document/convert/office"
+	"phonghop/server/internal/document/sandbox"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 	"phonghop/test/prereq"
@@ -113,7 +114,7 @@ func TestTemplateSavedAsDOC(t *testing.T) { // [H32]
 	if err != nil {
 		t.Fatalf("LibreOffice wrote no .doc file: %v, %s", runErr, output)
 	}
-	converter, err := office.Open(t.TempDir(), nil, slog.New(slog.NewTextHandler(t.Output(), nil)))
+	converter, err := office.Open(t.TempDir(), nil, sandbox.Optional, slog.New(slog.NewTextHandler(t.Output(), nil)))
 	if err != nil {
 		t.Fatal(err)
 	}

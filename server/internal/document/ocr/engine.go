@@ -45,7 +45,7 @@ type Engine struct {
 }
 
 // Open creates an Engine that works in dir. It deletes any previous contents of dir. Check IsAvailable before use.
-func Open(dir string, log *slog.Logger) (*Engine, error) {
+func Open(dir string, policy sandbox.Policy, log *slog.Logger) (*Engine, error) {
 	self, err := os.Executable()
 	if err != nil {
 		return nil, fmt.Errorf("locate executable: %w", err)
@@ -59,11 +59,14 @@ func Open(dir string, log *slog.Logger) (*Engine, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
 	}
-	e := &Engine{tesseract: findTesseract(dir), workerCommand: []string{self, workerArg}, runWorker: sandbox.RunAtLowPriority, turn: make(chan struct{}, 1)}
-	if !e.IsAvailable() {
+	e := &Engine{
+		tesseract:     findTesseract(dir, policy, log),
+		workerCommand: []string{self, workerArg},
+		runWorker:     sandbox.RunAtLowPriority,
+		turn:          make(chan struct{}, 1),
+	}
+	if !e.IsAvailable() && !e.tesseract.IsBlocked {
 		log.Warn("Tesseract with Vietnamese is not installed: scanned pages cannot be searched. On Debian: " + InstallCommand)
-	} else if !e.tesseract.HasSandbox {
-		log.Warn("text recognition is running without a sandbox; install bubblewrap and allow user namespaces")
 	}
 	return e, nil
 }
@@ -71,14 +74,16 @@ func Open(dir string, log *slog.Logger) (*Engine, error) {
 // UseNormalPriority is for benchmarks and tests, which would hardly advance on a busy machine. Call it before Recognize.
 func (e *Engine) UseNormalPriority() { e.runWorker = (*exec.Cmd).Run }
 
-// IsAvailable reports whether Tesseract and its Vietnamese data are installed.
+// IsAvailable reports whether Tesseract and its Vietnamese data are installed, and the sandbox policy lets it run.
 func (e *Engine) IsAvailable() bool { return e.tesseract.HasVietnamese }
 
 // Capabilities returns what the engine found when it was opened.
 func (e *Engine) Capabilities() Capabilities { return e.tesseract.Capabilities }
 
 // DetectCapabilities returns what an engine would find on this machine.
-func DetectCapabilities() Capabilities { return findTesseract(os.TempDir()).Capabilities }
+func DetectCapabilities() Capabilities {
+	return findTesseract(os.TempDir(), sandbox.Optional, slog.New(slog.DiscardHandler)).Capabilities
+}
 
 // Recognize implements document.Recognizer.
 func (e *Engine) Recognize(ctx context.Context, size document.Size, render func(width int) (document.Image, error)) ([]document.Line, error) {

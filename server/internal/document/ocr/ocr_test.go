@@ -24,6 +24,7 @@ import (
 	"golang.org/x/image/math/fixed"
 
 	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/sandbox"
 	"phonghop/test/prereq"
 )
 
@@ -163,7 +164,7 @@ func recognize(t *testing.T, e *Engine, page *image.Gray) (document.Text, error)
 
 func openEngine(t *testing.T) *Engine {
 	t.Helper()
-	e, err := Open(t.TempDir(), slog.New(slog.DiscardHandler))
+	e, err := Open(t.TempDir(), sandbox.Optional, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}

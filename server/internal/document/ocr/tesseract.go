@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"image"
+	"log/slog"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -34,6 +35,7 @@ type Capabilities struct {
 	Tesseract     bool
 	HasVietnamese bool // Tesseract's language data "vie"
 	HasSandbox    bool // bubblewrap: no network and no access to tenant files
+	IsBlocked     bool // the sandbox is required and does not work, so Tesseract does not run and HasVietnamese is false
 }
 
 // tesseract runs the program of that name. Its fields are exported because it is sent to the worker as JSON.
@@ -44,7 +46,7 @@ type tesseract struct {
 }
 
 // findTesseract looks for Tesseract, and prepares to run it in dir.
-func findTesseract(dir string) tesseract {
+func findTesseract(dir string, policy sandbox.Policy, log *slog.Logger) tesseract {
 	candidates := []string{"tesseract"}
 	switch runtime.GOOS {
 	case "windows":
@@ -54,7 +56,11 @@ func findTesseract(dir string) tesseract {
 	}
 	for _, name := range candidates {
 		if path, err := exec.LookPath(name); err == nil {
-			bwrap := sandbox.Bubblewrap(dir)
+			bwrap, err := sandbox.Confine(dir, "text recognition", policy, log)
+			if err != nil {
+				return tesseract{Dir: dir, Capabilities: Capabilities{Tesseract: true, IsBlocked: true}}
+			}
+
 			t := tesseract{Path: path, Dir: dir, Prefix: slices.Concat(bwrap, sandbox.ResourceLimits(resourceLimits...))}
 			ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 			languages, _ := t.run(ctx, "--list-langs") // a broken installation lists none

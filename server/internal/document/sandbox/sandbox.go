@@ -1,9 +1,13 @@
 // Package sandbox confines the outside programs that read uploaded files: LibreOffice, libheif and Tesseract.
-// [Bubblewrap] and [ResourceLimits] return prefixes for a command line, and [Command] prepares it to run.
+// [Confine] and [ResourceLimits] return prefixes for a command line, and [Command] prepares it to run.
 package sandbox
 
 import (
+	"bytes"
 	"context"
+	"errors"
+	"fmt"
+	"log/slog"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -11,8 +15,21 @@ import (
 	"time"
 )
 
+// Policy says whether the outside programs may run where the sandbox does not work.
+type Policy int
+
+const (
+	// Optional runs them without a sandbox, and logs a warning.
+	Optional Policy = iota
+	// Required does not run them.
+	Required
+)
+
+// ErrUnavailable reports that the sandbox is required and does not work.
+var ErrUnavailable = errors.New("the sandbox is required and does not work")
+
 // IsolationLevels lists the sets of bubblewrap namespace options to try, in order. The first set gives full isolation.
-// The second is a fallback for a server that runs as a systemd service without access to kernel settings.
+// The second is a fallback for a container or a service in which parts of /proc are hidden: the kernel then refuses to mount a new one.
 var IsolationLevels = [][]string{
 	{"--unshare-all", "--proc", "/proc"},
 	{"--unshare-user", "--unshare-net", "--unshare-ipc", "--unshare-uts", "--ro-bind", "/proc", "/proc"},
@@ -24,25 +41,37 @@ var systemPaths = []string{
 	"/var/lib/libreoffice", "/var/cache/fontconfig",
 }
 
-// Bubblewrap returns the result of BubblewrapWith for the strongest isolation level that works, or nil.
-func Bubblewrap(dir string) []string {
+// Confine returns the command prefix of BubblewrapWith for the strongest isolation level that works. If none works, it logs
+// the cause and what that means for task, such as "office conversion". It then returns no prefix and, under the policy
+// Required, ErrUnavailable: the caller must not run its program.
+func Confine(dir, task string, policy Policy, log *slog.Logger) (prefix []string, err error) {
 	for _, isolation := range IsolationLevels {
-		if bwrap := BubblewrapWith(dir, isolation); bwrap != nil {
-			return bwrap
+		prefix, err = BubblewrapWith(dir, isolation)
+		if err == nil {
+			return prefix, nil
 		}
 	}
-	return nil
+
+	const advice = "install bubblewrap, allow user namespaces and restart the server"
+	if policy == Required {
+		log.Error(task+" is turned off because the sandbox does not work; "+advice, "err", err)
+		return nil, ErrUnavailable
+	}
+
+	log.Warn(task+" is running without a sandbox, so it can reach the network and read this server's files; "+advice, "err", err)
+	return nil, nil
 }
 
 // BubblewrapWith returns a command prefix that exposes only system programs, fonts and dir, with no network. It returns
-// nil if bubblewrap is not installed, or if the isolation level does not work on this system.
+// an error if bubblewrap is not installed, or if the isolation level does not work on this system.
 //
 // dir is an absolute path of the form DATA/cache/NAME. The rest of DATA is hidden even if it is below /opt or /usr.
-func BubblewrapWith(dir string, isolation []string) []string {
+func BubblewrapWith(dir string, isolation []string) ([]string, error) {
 	path, err := exec.LookPath("bwrap")
 	if err != nil {
-		return nil
+		return nil, err
 	}
+
 	bwrap := append([]string{path, "--die-with-parent", "--dev", "/dev", "--tmpfs", "/tmp"}, isolation...)
 	dataDir, _ := filepath.EvalSymlinks(filepath.Dir(filepath.Dir(dir))) // "" if dir does not exist, which fails below
 	for _, visible := range systemPaths {
@@ -53,10 +82,12 @@ func BubblewrapWith(dir string, isolation []string) []string {
 		}
 	}
 	bwrap = append(bwrap, "--bind", dir, dir, "--chdir", dir)
-	if exec.Command(path, append(bwrap[1:], "true")...).Run() != nil { //nolint:gosec,noctx // exits immediately
-		return nil
+
+	output, err := exec.Command(path, append(bwrap[1:], "true")...).CombinedOutput() //nolint:gosec,noctx // exits immediately
+	if err != nil {
+		return nil, fmt.Errorf("%w: %.300s", err, bytes.TrimSpace(output))
 	}
-	return bwrap
+	return bwrap, nil
 }
 
 // ResourceLimits returns a command prefix that applies options of prlimit, or nil if prlimit is not installed.

@@ -8,6 +8,8 @@ func checkOCR(tools ocr.Capabilities) Finding {
 	switch {
 	case !tools.Tesseract:
 		return warningFinding(id, "missing", ocr.InstallCommand)
+	case tools.IsBlocked:
+		return failedFinding(id, "blocked")
 	case !tools.HasVietnamese:
 		return warningFinding(id, "no_vietnamese", ocr.InstallCommand)
 	case !tools.HasSandbox:

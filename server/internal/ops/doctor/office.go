@@ -15,6 +15,8 @@ func checkConverters(tools office.Capabilities) Finding {
 		}
 	}
 	switch {
+	case tools.IsBlocked:
+		return failedFinding(id, "blocked")
 	case !tools.LibreOffice:
 		return warningFinding(id, "none", office.InstallCommand)
 	case !tools.HasSandbox:

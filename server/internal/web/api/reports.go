@@ -286,7 +286,9 @@ func (h *ReportHandler) validateTemplate(r httpx.Request, data []byte) (docx []b
 	if isZIP := bytes.HasPrefix(data, []byte("PK")); !isZIP {
 		data, err = h.Documents.ConvertToDOCX(r.Context(), data)
 		var refusal *document.Refusal
-		if errors.As(err, &refusal) && refusal.Code != document.CodeLibreOfficeMissing || len(data) > protocol.MaxTemplate {
+		cannotConvert := []document.Code{document.CodeLibreOfficeMissing, document.CodeSandboxUnavailable}
+		isFaultOfFile := errors.As(err, &refusal) && !slices.Contains(cannotConvert, refusal.Code)
+		if isFaultOfFile || len(data) > protocol.MaxTemplate {
 			return nil, httpx.NewBadRequestError("template")
 		} else if err != nil {
 			return nil, err

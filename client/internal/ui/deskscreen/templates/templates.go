@@ -119,7 +119,7 @@ func rejectionText(err error) string {
 	}
 	fields, hasUnknownFields := strings.CutPrefix(refused.Detail, protocol.UnknownTemplateFieldsPrefix)
 	switch {
-	case refused.Code == "libreoffice_missing":
+	case refused.Code == "libreoffice_missing", refused.Code == "sandbox_unavailable":
 		return i18n.T("reports.own_doc")
 	case refused.Code != protocol.CodeInvalid:
 		return ""

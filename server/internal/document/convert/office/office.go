@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/sandbox"
 	"phonghop/server/internal/document/textcheck"
 	"phonghop/shared/protocol"
 )
@@ -43,8 +44,9 @@ type ImageConverter interface {
 	FromImage(ctx context.Context, file, out string) error
 }
 
-// Open creates a Converter that works in dir. It deletes any previous contents of dir.
-func Open(dir string, photos ImageConverter, log *slog.Logger) (*Converter, error) {
+// Open creates a Converter that works in dir. It deletes any previous contents of dir. If policy requires a sandbox and none
+// works, the Converter refuses every file that needs LibreOffice or libheif with document.CodeSandboxUnavailable.
+func Open(dir string, photos ImageConverter, policy sandbox.Policy, log *slog.Logger) (*Converter, error) {
 	c := &Converter{libreOfficePath: findLibreOffice(), heicDecoderPath: findHEICDecoder(), dir: dir, imageConverter: photos, log: log}
 	c.prewarmer.converter = c
 	if err := removeAllWithRetry(dir); err != nil {
@@ -60,7 +62,7 @@ func Open(dir string, photos ImageConverter, log *slog.Logger) (*Converter, erro
 		log.Warn("LibreOffice is not installed: Word, Excel and PowerPoint files are rejected; PDF files still work. On Debian: " + InstallCommand)
 	}
 	if c.libreOfficePath != "" || c.heicDecoderPath != "" {
-		c.sandbox = newRunner(dir, log)
+		c.sandbox = newRunner(dir, policy, log)
 	}
 	if c.libreOfficePath == "" {
 		return c, nil
@@ -104,6 +106,8 @@ func (c *Converter) Convert(ctx context.Context, file, name string, use func(doc
 		return document.Refuse(document.CodeHEICDecoderMissing, "heif-convert is not installed")
 	case format != formatPhoto && format != heic && c.libreOfficePath == "":
 		return document.Refuse(document.CodeLibreOfficeMissing, "LibreOffice is not installed")
+	case format != formatPhoto && c.sandbox.isBlocked:
+		return errBlocked
 	}
 	work, err := os.MkdirTemp(c.dir, "run-")
 	if err != nil {

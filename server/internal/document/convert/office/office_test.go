@@ -30,7 +30,7 @@ func newTestConverter(t testing.TB) *Converter {
 	t.Helper()
 	prereq.SkipInQuickTier(t, "LibreOffice")
 	prereq.RequirePrograms(t, "soffice", "pdftotext")
-	c, err := Open(filepath.Join(t.TempDir(), "Phòng họp & 1"), &fakeImageConverter{}, slog.New(slog.NewTextHandler(t.Output(), nil)))
+	c, err := Open(filepath.Join(t.TempDir(), "Phòng họp & 1"), &fakeImageConverter{}, sandbox.Optional, slog.New(slog.NewTextHandler(t.Output(), nil)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -122,7 +122,7 @@ func plainTextRunXML(text string) string {
 func availableSandboxes(c *Converter) [][]string {
 	out := [][]string{nil}
 	for _, isolation := range sandbox.IsolationLevels {
-		if bwrap := sandbox.BubblewrapWith(c.dir, isolation); bwrap != nil {
+		if bwrap, err := sandbox.BubblewrapWith(c.dir, isolation); err == nil {
 			out = append(out, bwrap)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/sandbox"
 	"phonghop/test/prereq"
 )
 
@@ -35,7 +36,7 @@ func (a *fakeImageConverter) FromImage(_ context.Context, file, out string) erro
 // Photos and scans are detected by content and need no LibreOffice.
 func TestPhotosAreConvertedWithoutLibreOffice(t *testing.T) {
 	a := &fakeImageConverter{}
-	c, err := Open(filepath.Join(t.TempDir(), "office"), a, slog.New(slog.DiscardHandler))
+	c, err := Open(filepath.Join(t.TempDir(), "office"), a, sandbox.Optional, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -63,7 +64,7 @@ var portraitHEIC []byte
 func TestHEICIsRotatedExactlyOnce(t *testing.T) {
 	prereq.RequirePrograms(t, cmp.Or(findHEICDecoder(), "heif-convert"))
 	a := &fakeImageConverter{}
-	c, err := Open(filepath.Join(t.TempDir(), "office"), a, slog.New(slog.NewTextHandler(t.Output(), nil)))
+	c, err := Open(filepath.Join(t.TempDir(), "office"), a, sandbox.Optional, slog.New(slog.NewTextHandler(t.Output(), nil)))
 	if err != nil {
 		t.Fatal(err)
 	}

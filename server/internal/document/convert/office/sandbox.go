@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/sandbox"
 )
 
@@ -41,25 +42,28 @@ type runner struct {
 	prlimitPrefix []string // resource limit command prefix; nil if unavailable
 	faketimePath  string   // path; empty if not installed
 	dir           string
+	isBlocked     bool // the sandbox is required and does not work, so no program may run
 }
 
 // addressSpaceLimit is the virtual memory limit of LibreOffice, in bytes. LibreOffice reserves about 2 GB for any file.
 const addressSpaceLimit = "8589934592"
 
 // newRunner detects the isolation that this system supports.
-func newRunner(dir string, log *slog.Logger) runner {
+func newRunner(dir string, policy sandbox.Policy, log *slog.Logger) runner {
 	c := runner{dir: dir}
 	if path, err := exec.LookPath("faketime"); err == nil {
 		c.faketimePath = path
 	}
 	c.prlimitPrefix = sandbox.ResourceLimits("--as="+addressSpaceLimit, "--core=0", "--fsize=1073741824")
-	if c.bwrapPrefix = sandbox.Bubblewrap(dir); c.bwrapPrefix != nil {
-		return c
-	}
-	log.Warn("office conversion is running without a sandbox, so it can reach the network and read this server's files; " +
-		"install bubblewrap and allow user namespaces")
+
+	prefix, err := sandbox.Confine(dir, "office conversion", policy, log)
+	c.bwrapPrefix = prefix
+	c.isBlocked = err != nil
 	return c
 }
+
+// errBlocked refuses a file that needs LibreOffice or libheif while runner.isBlocked.
+var errBlocked = document.Refuse(document.CodeSandboxUnavailable, "%v", sandbox.ErrUnavailable)
 
 // run runs one conversion step in LibreOffice and returns its output.
 func (c runner) run(ctx context.Context, r *conversion, args []string) (output string, err error) {
@@ -106,6 +110,9 @@ func (c runner) buildLibreOfficeCommand(ctx context.Context, program, dir string
 
 // buildCommand builds a command that runs in dir and is killed when ctx is done or the server exits.
 func (c runner) buildCommand(ctx context.Context, dir string, command []string) (*exec.Cmd, error) {
+	if c.isBlocked {
+		return nil, errBlocked
+	}
 	return sandbox.Command(ctx, dir, command, c.environment()...)
 }
 
