@@ -19,6 +19,7 @@ import (
 	"phonghop/server/internal/app/service"
 	"phonghop/server/internal/document/ocr"
 	"phonghop/server/internal/document/pdf"
+	"phonghop/server/internal/ops/fileowner"
 	"phonghop/server/internal/ops/logbuffer"
 	"phonghop/server/internal/orgsheet"
 	"phonghop/server/internal/signing"
@@ -116,6 +117,7 @@ func runWithContext(ctx context.Context, args []string, out, errOut io.Writer) (
 	parsed.Bind(slog.New(logbuffer.New(slog.NewTextHandler(errOut, nil))))
 	if err = checkDataDirFlags(parsed); err == nil {
 		err = parsed.Run()
+		err = errors.Join(err, returnFilesToService(parsed))
 	}
 	if errors.Is(err, errChecksFailed) {
 		return 1
@@ -124,6 +126,23 @@ func runWithContext(ctx context.Context, args []string, out, errOut io.Writer) (
 		return 1
 	}
 	return 0
+}
+
+// returnFilesToService gives the installed service the files that a command of root has created in its data folder. It
+// leaves other data folders alone, because there root may be the server's usual user.
+func returnFilesToService(parsed *kong.Context) error {
+	for _, flag := range parsed.Flags() {
+		dir, _ := parsed.FlagValue(flag).(string)
+		if flag.Name != "data" || dir == "" || dir != service.DefaultDataDir() {
+			continue
+		}
+
+		err := fileowner.Inherit(dir, dir)
+		if err != nil && !errors.Is(err, os.ErrNotExist) {
+			return fmt.Errorf("give the files in %s to the service's user: %w", dir, err)
+		}
+	}
+	return nil
 }
 
 // checkDataDirFlags calls checkDataDirFormat for each flag that names a data folder.

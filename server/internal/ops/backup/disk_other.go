@@ -2,9 +2,6 @@
 
 package backup
 
-// chownToDataDirOwner does nothing: files inherit the permissions of their folder.
-func chownToDataDirOwner(_, _ string) error { return nil }
-
 // deviceOf always returns false on this platform. The device number is only needed to tell a disconnected disk from an
 // empty folder. Here a disconnected disk has no drive letter, so the two cannot be confused.
 func deviceOf(string) (uint64, bool) { return 0, false }

@@ -17,6 +17,7 @@ import (
 	"filippo.io/age"
 
 	"phonghop/server/internal/ops/backup/sheet"
+	"phonghop/server/internal/ops/fileowner"
 	"phonghop/shared/atomicfile"
 )
 
@@ -286,7 +287,7 @@ func writeStateFile(dataDir, name string, content []byte) error {
 	}
 	// The command may be running as root. Change the owner now, so that a running server never finds a file that only
 	// root can read.
-	if err := chownToDataDirOwner(dataDir, dir); err != nil {
+	if err := fileowner.Inherit(dataDir, dir); err != nil {
 		return errors.Join(err, os.Remove(part))
 	}
 	return commitTempFile(part, path)

@@ -20,6 +20,7 @@ import (
 
 	"phonghop/server/internal/auth/apikey"
 	"phonghop/server/internal/auth/secretkey"
+	"phonghop/server/internal/ops/fileowner"
 	"phonghop/server/internal/restorestate"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
@@ -102,7 +103,7 @@ func (b *Backup) Restore(ctx context.Context, dataDir string) (err error) {
 		restorestate.Begin(ctx, db.KVStore(), b.Created, time.Now()), db.Close(), b.saveKey(temp)); err != nil {
 		return err
 	}
-	if err := chownToDataDirOwner(dataDir, temp); err != nil {
+	if err := fileowner.Inherit(dataDir, temp); err != nil {
 		return fmt.Errorf("give the files to the owner of the data folder: %w", err)
 	}
 	return moveRestoredFilesToDataDir(temp, dataDir)
