@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 )
@@ -72,7 +73,7 @@ func BubblewrapWith(dir string, isolation []string) ([]string, error) {
 		return nil, err
 	}
 
-	bwrap := append([]string{path, "--die-with-parent", "--dev", "/dev", "--tmpfs", "/tmp"}, isolation...)
+	bwrap := slices.Concat(dropAmbientCapabilities(), []string{path, "--die-with-parent", "--dev", "/dev", "--tmpfs", "/tmp"}, isolation)
 	dataDir, _ := filepath.EvalSymlinks(filepath.Dir(filepath.Dir(dir))) // "" if dir does not exist, which fails below
 	for _, visible := range systemPaths {
 		bwrap = append(bwrap, "--ro-bind-try", visible, visible)
@@ -83,11 +84,26 @@ func BubblewrapWith(dir string, isolation []string) ([]string, error) {
 	}
 	bwrap = append(bwrap, "--bind", dir, dir, "--chdir", dir)
 
-	output, err := exec.Command(path, append(bwrap[1:], "true")...).CombinedOutput() //nolint:gosec,noctx // exits immediately
+	output, err := exec.Command(bwrap[0], append(bwrap[1:], "true")...).CombinedOutput() //nolint:gosec,noctx // exits immediately
 	if err != nil {
 		return nil, fmt.Errorf("%w: %.300s", err, bytes.TrimSpace(output))
 	}
 	return bwrap, nil
+}
+
+// dropAmbientCapabilities returns a command prefix that drops the capabilities which a child would inherit, or nil if there are
+// none. A service gets one to listen on port 443, and bubblewrap refuses to run with it.
+func dropAmbientCapabilities() []string {
+	status, err := os.ReadFile("/proc/self/status")
+	if err != nil || bytes.Contains(status, []byte("CapAmb:\t0000000000000000")) {
+		return nil
+	}
+
+	path, err := exec.LookPath("setpriv")
+	if err != nil {
+		return nil
+	}
+	return []string{path, "--ambient-caps=-all"}
 }
 
 // ResourceLimits returns a command prefix that applies options of prlimit, or nil if prlimit is not installed.
