@@ -56,7 +56,8 @@ for arch in amd64 arm64; do
     folder=$stage/phonghop-$version
     mkdir "$folder"
     cp "$dist/phonghop-server-linux-$arch" "$folder/phonghop-server"
-    cp packaging/linux/phonghop.service packaging/linux/server.env packaging/linux/install.sh packaging/container/Dockerfile packaging/nginx/phonghop.conf LICENSE CHANGELOG.md "$folder/"
+    cp packaging/linux/phonghop.service packaging/linux/server.env packaging/linux/install.sh packaging/linux/prepare-service.sh \
+        packaging/container/Dockerfile packaging/nginx/phonghop.conf LICENSE CHANGELOG.md "$folder/"
     cp -r packaging/ha "$folder/"
     cp docs/admin/high-availability.md "$folder/ha/"
     cp "$NOTICES" "$folder/NOTICES.txt"

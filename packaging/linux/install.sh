@@ -59,6 +59,7 @@ if [ ! -e "$made" ]; then
     echo
 fi
 
+./prepare-service.sh
 install -m 0755 phonghop-server "$program.new"
 mv -f "$program.new" "$program"
 install -m 0644 phonghop.service "$unit"
@@ -97,3 +98,4 @@ done
 : >"$made"
 journalctl -u phonghop.service --since "$since" -o cat --no-pager -n 12
 echo "Installed. The room's data is in $data: back up this folder."
+command -v bwrap >/dev/null || echo "Office files are refused until bubblewrap is installed and the service is restarted."

@@ -22,7 +22,7 @@ cat "${SBOM:-/dev/null}" >"$stage/phonghop.cdx.json"
 glibc=''
 if [ "$what" = server ]; then
     cp "$program" "$stage/phonghop-server"
-    cp "$here/server.env" "$stage/"
+    cp "$here/server.env" "$here/prepare-service.sh" "$stage/"
     cp -r "$here/server" "$top/packaging/ha" "$stage/"
     cp "$top/docs/admin/high-availability.md" "$stage/ha/"
     sed 's,/usr/local/bin/,/usr/bin/,' "$here/phonghop.service" >"$stage/phonghop.service"

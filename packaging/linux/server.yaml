@@ -18,6 +18,9 @@ contents:
   - src: phonghop.service
     dst: /usr/lib/systemd/system/phonghop.service
     file_info: {mode: 0644}
+  - src: prepare-service.sh
+    dst: /usr/lib/phonghop/prepare-service.sh
+    file_info: {mode: 0755}
   - src: server.env
     dst: /etc/phonghop/server.env
     type: config|noreplace
@@ -36,9 +39,17 @@ scripts:
   postinstall: server/after-install.sh
   preremove: server/before-remove.sh
   postremove: server/after-remove.sh
+deb:
+  # Without bubblewrap the service refuses office files. With Depends, dpkg -i on a machine that lacks it would replace
+  # the unit and then not create its user. With Pre-Depends it leaves the installed version alone.
+  predepends: [bubblewrap, passwd]
+rpm:
+  requires:
+    post: [shadow-utils, findutils, util-linux]
 overrides:
   deb:
     # These convert Word, Excel and PowerPoint files, and iPhone photos, and read scans.
-    recommends: [libreoffice-writer-nogui, libreoffice-calc-nogui, libreoffice-impress-nogui, bubblewrap, faketime, fonts-crosextra-carlito, libheif-examples, tesseract-ocr, tesseract-ocr-vie]
+    recommends: [libreoffice-writer-nogui, libreoffice-calc-nogui, libreoffice-impress-nogui, faketime, fonts-crosextra-carlito, libheif-examples, tesseract-ocr, tesseract-ocr-vie]
   rpm:
-    recommends: [libreoffice-writer, libreoffice-calc, libreoffice-impress, bubblewrap, libfaketime, google-carlito-fonts, libheif-tools, tesseract, tesseract-langpack-vie]
+    depends: [bubblewrap]
+    recommends: [libreoffice-writer, libreoffice-calc, libreoffice-impress, libfaketime, google-carlito-fonts, libheif-tools, tesseract, tesseract-langpack-vie]

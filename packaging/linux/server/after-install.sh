@@ -15,11 +15,17 @@ if [ -f "$old" ] && grep -qs '^ExecStart=/usr/local/bin/phonghop-server ' "$old"
     echo "phonghop: this package has taken over the server that install.sh had installed."
 fi
 
+was_running=no
+if [ -d /run/systemd/system ] && systemctl is-active --quiet phonghop.service; then
+    was_running=yes
+fi
+/usr/lib/phonghop/prepare-service.sh
+
 if command -v systemctl >/dev/null; then
     [ "$first" = no ] || systemctl enable phonghop.service
     if [ -d /run/systemd/system ]; then
         systemctl daemon-reload
-        if [ "$first" = yes ] || systemctl is-enabled --quiet phonghop.service; then
+        if [ "$first" = yes ] || [ "$was_running" = yes ] || systemctl is-enabled --quiet phonghop.service; then
             systemctl restart phonghop.service
         fi
     fi

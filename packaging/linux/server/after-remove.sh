@@ -1,5 +1,5 @@
 #!/bin/sh
-# Removing the package keeps the data. This script only prints how to delete it.
+# Removing the package keeps the data, and the user who owns it. This script only prints how to delete the data.
 set -eu
 case ${1:-} in
 remove | purge | 0) ;;
@@ -15,7 +15,7 @@ if [ -d /var/lib/phonghop ]; then
 
   Dữ liệu phòng họp vẫn còn trong /var/lib/phonghop. Cài lại máy chủ thì dùng tiếp được.
   (The room's data was kept. A reinstalled server will use it.)
-  Xóa hẳn (to delete it permanently): sudo rm -r /var/lib/phonghop /var/lib/private/phonghop /var/backups/phonghop-before-upgrade.backup
+  Xóa hẳn (to delete it permanently): sudo rm -r /var/lib/phonghop /var/backups/phonghop-before-upgrade.backup
 
 END
 fi
