@@ -29,17 +29,17 @@ func printRecoverySheetOrReminder(out io.Writer, dataDir, roomName string, isNew
 		return
 	}
 	if isNewKey && isInteractive(out) && os.Getpid() != 1 && os.Getppid() != 1 {
-		_ = printRecoverySheet(out, key, roomName) // on failure, the reminder explains how to print it
+		_ = printRecoverySheet(out, key, roomName, dataDir) // on failure, the reminder explains how to print it
 	}
 	_, _ = io.WriteString(out, recoverySheetReminder)
 }
 
-func printRecoverySheet(out io.Writer, key *backup.RecoveryKey, room string) error {
+func printRecoverySheet(out io.Writer, key *backup.RecoveryKey, room, dataDir string) error {
 	style := discovery.OnLight // for a file or a printer
 	if isInteractive(out) {
 		style = discovery.QRStyleColored
 	}
-	text, err := key.Sheet(room).Text(style)
+	text, err := key.Sheet(room, dataDir).Text(style)
 	if err == nil {
 		_, err = io.WriteString(out, text)
 	}
@@ -88,7 +88,7 @@ func (c showKeyCommand) Run(ctx context.Context, out io.Writer) error {
 	} else if err != nil {
 		return err
 	}
-	return printRecoverySheet(out, key, name)
+	return printRecoverySheet(out, key, name, data)
 }
 
 type confirmKeyCommand struct {
@@ -127,7 +127,7 @@ func (c replaceKeyCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if err := printRecoverySheet(out, key, name); err != nil {
+	if err := printRecoverySheet(out, key, name, data); err != nil {
 		return err
 	}
 	_, err = io.WriteString(out, "\nA running server now writes a complete backup with the new key, into a new directory.\n"+

@@ -74,7 +74,7 @@ func (r recoverySheetProvider) Sheet() (*sheet.Sheet, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	return key.Sheet(r.dataDir.Registry.Roster().State().Name), nil
+	return key.Sheet(r.dataDir.Registry.Roster().State().Name, r.dataDir.Path), nil
 }
 
 func (r recoverySheetProvider) Confirm(code string) (bool, error) {

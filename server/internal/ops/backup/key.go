@@ -86,9 +86,14 @@ func normalizeKeyText(text string) string {
 	return strings.NewReplacer("O", "0", "B", "8").Replace(strings.ToUpper(strings.Join(strings.Fields(text), "")))
 }
 
-// Sheet returns the printable recovery sheet, which shows this key and the given room name.
-func (k *RecoveryKey) Sheet(room string) *sheet.Sheet {
-	return &sheet.Sheet{Room: room, Key: k.identity.String(), KeyID: keyID(k.serverKey().signerPublicKeyHex())}
+// Sheet returns the printable recovery sheet, which shows this key, the room's name, and how to restore dataDir.
+func (k *RecoveryKey) Sheet(room, dataDir string) *sheet.Sheet {
+	return &sheet.Sheet{
+		Room:     room,
+		Key:      k.identity.String(),
+		KeyID:    keyID(k.serverKey().signerPublicKeyHex()),
+		Commands: sheet.CommandsFor(dataDir),
+	}
 }
 
 // serverKey contains the keys that the server needs to write and verify backups. These keys cannot decrypt a backup.

@@ -310,7 +310,7 @@ func TestPreReleaseBackupsAreRefused(t *testing.T) {
 
 func TestSavedSheetServesAsKeyFile(t *testing.T) {
 	key := must(createKey(t.TempDir()))
-	got, err := ParseKey(must(key.Sheet("Phòng họp số 1").Text(discovery.OnLight)))
+	got, err := ParseKey(must(key.Sheet("Phòng họp số 1", "").Text(discovery.OnLight)))
 	if err != nil || got.identity.String() != key.identity.String() {
 		t.Errorf("ParseKey of the sheet returned another key (error %v)", err)
 	}
@@ -340,7 +340,7 @@ func TestKeyLifecycle(t *testing.T) {
 	if _, err := LoadUnconfirmedKey(data); !errors.Is(err, ErrKeyNotOnServer) || must(EnsureKey(data)) || must(loadKey(data)).signerPublicKeyHex() != key.serverKey().signerPublicKeyHex() {
 		t.Errorf("after Confirm: %v, or the key has changed", err)
 	}
-	printed := regexp.MustCompile(`(?s)<pre>(.*?)</pre>`).FindStringSubmatch(string(must(key.Sheet("R").HTML())))[1]
+	printed := regexp.MustCompile(`(?s)<pre>(.*?)</pre>`).FindStringSubmatch(string(must(key.Sheet("R", "").HTML())))[1]
 	if typed, err := ParseKey(strings.ReplaceAll(strings.ToLower(printed), "0", "o")); err != nil || typed.identity.String() != secret {
 		t.Errorf("the key as printed does not parse: %v", err)
 	}

@@ -24,12 +24,18 @@ const keyPrefix = "AGE-SECRET-KEY-1"
 
 // Sheet is the printable page with the recovery key. It must never be logged.
 type Sheet struct {
-	Room  string // the room's name
-	Key   string // an age identity, AGE-SECRET-KEY-1…
-	KeyID string // not secret; restore prints it to identify the sheet
+	Room     string // the room's name
+	Key      string // an age identity, AGE-SECRET-KEY-1…
+	KeyID    string // not secret; restore prints it to identify the sheet
+	Commands Commands
 }
 
-type bilingualText struct{ Vi, En, Command string }
+type bilingualText struct{ Vi, En string }
+
+type step struct {
+	Vi, En   string
+	Commands []string
+}
 
 var (
 	title   = bilingualText{Vi: "Phiếu khôi phục", En: "Recovery sheet"}
@@ -37,18 +43,36 @@ var (
 		Vi: "Không có khóa này thì không ai mở được bản sao lưu. Ai có khóa và bản sao lưu thì đọc được mọi tài liệu. In hai bản, cất trong két, xa máy chủ.",
 		En: "Without this key nobody can open the backups. Anyone with the key and a backup can read every document. Print two copies and lock them away from the server.",
 	}
-	recoverySteps = []bilingualText{
+)
+
+// steps returns the instructions for a restore.
+func (s *Sheet) steps() []step {
+	commands := s.Commands
+	backups := bilingualText{Vi: "DATA: thư mục dữ liệu; BACKUPS: thư mục sao lưu", En: "DATA: the data folder; BACKUPS: the backup folder"}
+	if commands.DefaultBackups != "" {
+		backups.Vi = "BACKUPS: thư mục sao lưu, mặc định là " + commands.DefaultBackups
+		backups.En = "BACKUPS: the backup folder, by default " + commands.DefaultBackups
+	}
+
+	return []step{
 		{
 			Vi: "Cài phonghop-server, dừng dịch vụ, đổi tên thư mục dữ liệu cũ. Không xóa: trong đó có thể có thư mục sao lưu (backups).",
-			En: "Install phonghop-server, stop the service, and rename the old data folder. Do not delete it: it may hold the folder backups.",
+			En: "Install phonghop-server, stop the service, and rename the old data folder. " +
+				"Do not delete it: it may hold the folder backups.",
+			Commands: commands.Prepare,
 		},
 		{
-			Vi: "Chạy lệnh sau (DATA: thư mục dữ liệu; BACKUPS: thư mục sao lưu), rồi nhập khóa:", En: "Run this (DATA: the data folder; BACKUPS: the backup folder), then type the key:",
-			Command: "phonghop-server restore --data DATA BACKUPS",
+			Vi:       "Chạy lệnh sau (" + backups.Vi + "), rồi nhập khóa:",
+			En:       "Run this (" + backups.En + "), then type the key:",
+			Commands: []string{commands.Restore},
 		},
-		{Vi: "Khởi động dịch vụ. Mọi người đăng nhập lại.", En: "Start the service. Everyone must sign in again."},
+		{
+			Vi:       "Khởi động dịch vụ. Mọi người đăng nhập lại.",
+			En:       "Start the service. Everyone must sign in again.",
+			Commands: commands.Start,
+		},
 	}
-)
+}
 
 // keyLines returns the key in groups that are easy to copy by hand. The last group
 // is the confirmation code.
@@ -71,10 +95,10 @@ func (s *Sheet) Text(style discovery.QRStyle) (string, error) {
 	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "\n%s (%s): %s\nSố hiệu khóa (key ID): %s\n\n%s\n%s\n\n  %s\n\n%s\n", title.Vi, title.En, s.Room, s.KeyID, warning.Vi, warning.En, s.Key, code)
-	for i, step := range recoverySteps {
+	for i, step := range s.steps() {
 		fmt.Fprintf(&b, "%d. %s\n   %s\n", i+1, step.Vi, step.En)
-		if step.Command != "" {
-			fmt.Fprintf(&b, "     %s\n", step.Command)
+		for _, command := range step.Commands {
+			fmt.Fprintf(&b, "     %s\n", command)
 		}
 	}
 	return b.String(), nil
@@ -86,7 +110,7 @@ var htmlTemplate = template.Must(template.New("sheet").Parse(`<h1 lang="vi">{{.T
 <pre>{{range .Lines}}{{.}}
 {{end}}</pre>
 <svg role="img" aria-label="QR" width="180" height="180" viewBox="0 0 {{.Side}} {{.Side}}" shape-rendering="crispEdges"><rect width="100%" height="100%" fill="#fff"/><path d="{{.Path}}" fill="#000"/></svg>
-<ol>{{range .Steps}}<li><span lang="vi">{{.Vi}}</span><br><span class="help" lang="en">{{.En}}</span>{{with .Command}}<pre>{{.}}</pre>{{end}}</li>{{end}}</ol>`))
+<ol>{{range .Steps}}<li><span lang="vi">{{.Vi}}</span><br><span class="help" lang="en">{{.En}}</span>{{range .Commands}}<pre>{{.}}</pre>{{end}}</li>{{end}}</ol>`))
 
 // HTML returns the sheet as a fragment that needs no script and no other request.
 func (s *Sheet) HTML() (template.HTML, error) {
@@ -104,7 +128,7 @@ func (s *Sheet) HTML() (template.HTML, error) {
 		}
 	}
 	err = htmlTemplate.Execute(&out, map[string]any{
-		"Title": title, "Warning": warning, "Steps": recoverySteps, "Room": s.Room, "KeyID": s.KeyID, "Lines": s.keyLines(), "Side": side, "Path": path.String(),
+		"Title": title, "Warning": warning, "Steps": s.steps(), "Room": s.Room, "KeyID": s.KeyID, "Lines": s.keyLines(), "Side": side, "Path": path.String(),
 	})
 	return template.HTML(out.String()), err //nolint:gosec // escaped by the template
 }
@@ -134,11 +158,10 @@ func (s *Sheet) PDF(now time.Time) ([]byte, error) {
 	d.DrawImage("key", d.LeftMargin(), d.Y(), codeSide, codeSide)
 	d.AddVerticalSpace(codeSide + 4)
 	write(13, "B", "Cách khôi phục (how to restore)")
-	for i, step := range recoverySteps {
+	for i, step := range s.steps() {
 		write(0, "", fmt.Sprintf("%d. %s", i+1, step.Vi))
-		if write(9, "", step.En); step.Command != "" {
-			write(0, "B", step.Command)
-		}
+		write(9, "", step.En)
+		write(0, "B", step.Commands...)
 	}
 	var out bytes.Buffer
 	err = d.Write(&out)
