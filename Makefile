@@ -39,6 +39,9 @@ CHAOS ?=
 # The cases that `make failover` runs: all, or names with commas (`make failover CASES=help` lists them).
 CASES ?= all
 
+# The scenarios that `make package-test` runs, such as "deb restore". Default: all. See packaging/linux/test/scenarios.sh.
+SCENARIOS ?=
+
 # Pinned tools, built on first use.
 TOOLS       := $(if $(XDG_CACHE_HOME),$(XDG_CACHE_HOME)/phonghop,$(CURDIR)/.cache)/bin
 GOLANGCI    := $(TOOLS)/golangci-lint-v2.15.0
@@ -284,10 +287,10 @@ android-test: build-packages ## vet the client for Android and check the APK's b
 	packaging/android/test-build.sh
 
 .PHONY: package-test
-package-test: $(NFPM) ## install, upgrade and remove the server's .deb and .rpm in a chroot
-	@$(DEBIAN) rpm
+package-test: $(NFPM) ## test the server's .deb, .rpm and install.sh under systemd in a container (needs root)
+	@$(DEBIAN) service
 	CGO_ENABLED=0 $(PATCHED) build -ldflags '-s -w' -o $(BIN)/phonghop-server-packed ./server
-	@NFPM='$(NFPM)' packaging/linux/test-packages.sh $(BIN)/phonghop-server-packed
+	@NFPM='$(NFPM)' packaging/linux/test/run.sh $(BIN)/phonghop-server-packed $(SCENARIOS)
 
 # The tools are built outside the module, so they stay out of go.mod.
 $(GOLANGCI):

@@ -15,7 +15,7 @@
 #   debian-packages.sh directory    to test sign-in with Samba, OpenLDAP and the OpenID provider Glewlwyd
 #   debian-packages.sh backup       to test that the age program opens backups
 #   debian-packages.sh failover     to test the recipes of packaging/ha in network namespaces
-#   debian-packages.sh rpm          to test the RPM packages
+#   debian-packages.sh service      to test the .deb and .rpm under systemd, in a container
 #   debian-packages.sh discovery    to test mDNS with Avahi and dig in network namespaces
 #   debian-packages.sh mobile       to run Fyne's mobile driver in a window
 #   debian-packages.sh android      to check the Android app without the SDK and NDK
@@ -166,8 +166,9 @@ group_package() {
     need imagemagick has convert
 }
 
-group_rpm() {
-    need rpm has rpm
+group_service() {
+    need mmdebstrap has mmdebstrap
+    need systemd-container has systemd-nspawn
 }
 
 group_discovery() {
@@ -238,9 +239,9 @@ if [ "${1:-}" = --list ]; then only_list=yes && shift; fi
 [ $# -gt 0 ] || set -- build
 for group in "$@"; do
     case $group in
-    build | demo | bench | browser | typing | package | documents | office | backup | database | failover | proxy | mail | directory | discovery | mobile | android | rpm) "group_$group" ;;
+    build | demo | bench | browser | typing | package | documents | office | backup | database | failover | proxy | mail | directory | discovery | mobile | android | service) "group_$group" ;;
     *)
-        echo "debian-packages.sh: unknown group \"$group\"; use build, demo, bench, browser, typing, package, documents, office, backup, proxy, mail, directory, database, discovery, mobile, android, failover or rpm" >&2
+        echo "debian-packages.sh: unknown group \"$group\"; use build, demo, bench, browser, typing, package, documents, office, backup, proxy, mail, directory, database, discovery, mobile, android, failover or service" >&2
         exit 2
         ;;
     esac

@@ -1,153 +1,92 @@
 #!/bin/bash
-# Tests installing, upgrading and removing the server's .deb and .rpm, each in a
-# separate root directory, and checks that the room's data survives.
+# Tests the server's .deb, .rpm and install.sh under a real systemd: it boots a Debian root with systemd-nspawn, in a
+# network namespace of its own, and runs scenarios.sh there. It needs root.
 #
-#   test-packages.sh SERVER
+#   run.sh SERVER [SCENARIO...]
 #
-# NFPM is the nfpm command. systemd is not used: a fake systemctl records its
-# arguments, and this script starts the server as the unit would.
+# SERVER is the program to package. NFPM is the nfpm command. Without SCENARIO, all of them run.
 set -euo pipefail
-server=$1
-cd "$(dirname "$0")/../.."
-if [ "$(id -u)" -ne 0 ]; then exec unshare --map-root-user --fork "$0" "$@"; fi
+server=$(realpath "$1")
+shift
+cd "$(dirname "$0")/../../.."
+here=packaging/linux/test
+old_commit=9cf95e1eb # version 0.1.0
+arch=$(go env GOARCH)
+
+# The container's root is in a tmpfs, and both disappear with this mount namespace. The lock is for hosts without systemd,
+# where two containers would share their control groups.
+if [ "${PHONGHOP_TEST_NAMESPACE:-}" != yes ]; then
+    if [ "$(id -u)" -ne 0 ]; then
+        echo 'the package test needs root' >&2
+        exit 1
+    fi
+    PHONGHOP_TEST_NAMESPACE=yes exec flock --no-fork /run/lock/phonghop-package-test unshare --mount "$here/run.sh" "$server" "$@"
+fi
+
+# collect TREE PROGRAM VERSION FOLDER puts the packages and the files of the archive into FOLDER.
+collect() {
+    mkdir -p "$4"
+    "$1/packaging/linux/packages.sh" server "$2" "$arch" "$3" "$4" >/dev/null
+    cp "$2" "$4/phonghop-server"
+    cp "$1"/packaging/linux/{*.sh,phonghop.service,server.env} "$4/"
+}
+
+build_old_version() { # build_old_version FOLDER
+    if ! git cat-file -e "$old_commit^{commit}" 2>/dev/null; then
+        echo "the upgrade test needs commit $old_commit; in a shallow clone, run: git fetch --unshallow" >&2
+        exit 1
+    fi
+    echo 'building version 0.1.0, once'
+    mkdir "$work/old"
+    git archive "$old_commit" | tar -x -C "$work/old"
+    (cd "$work/old" && CGO_ENABLED=0 packaging/go.sh build -ldflags '-s -w' -o server-0.1.0 ./server)
+    rm -rf "$1.new"
+    collect "$work/old" "$work/old/server-0.1.0" v0.1.0 "$1.new"
+    mv "$1.new" "$1"
+}
 
 work=$(mktemp -d)
-server_pid=''
-cleanup() {
-    [ -z "$server_pid" ] || kill "$server_pid" 2>/dev/null || true
-    rm -rf "$work"
-}
-trap cleanup EXIT
-fail() {
-    echo "test-packages.sh: $*" >&2
-    cat "$work"/*.log >&2
-    exit 1
-}
-use_root() { # use_root NAME
-    root=$work/$1
-    data=$root/var/lib/phonghop
-}
-use_root debian
+trap 'umount --lazy "$work"; rmdir "$work"' EXIT
+mount -t tmpfs phonghop-package-test "$work"
+root=$work/root
 
-# Programs that the package scripts call, and their libraries.
-mkdir -p "$root"/{usr/bin,usr/lib,dev,etc,tmp,var/lib/dpkg/updates,run/systemd/system,var/backups}
-for d in bin lib lib64 sbin; do ln -s "usr/$([ $d = sbin ] && echo bin || echo $d)" "$root/$d"; done
-mkdir -p "$root/usr/lib64"
-touch "$root/var/lib/dpkg/status" "$root/dev/null"
-for tool in sh mkdir ln rm mv du df cut awk grep cat; do
-    from=$(readlink -f "$(command -v $tool)")
-    cp "$from" "$root/usr/bin/$tool"
-    ldd "$from" 2>/dev/null | grep -o '/[^ ]*' | while read -r lib; do
-        mkdir -p "$root$(dirname "$lib")"
-        cp -nL "$lib" "$root$lib"
-    done
-done
-cat >"$root/usr/bin/systemctl" <<'END'
-#!/bin/sh
-echo "$*" >>/run/systemctl-calls
-on=/etc/systemd/system/multi-user.target.wants/phonghop.service
-case $1 in
-enable) mkdir -p "${on%/*}" && ln -s /usr/lib/systemd/system/phonghop.service $on ;;
-disable) rm -f $on ;;
-is-enabled) [ -e $on ] ;;
-esac
+old=$PWD/.cache/release-$old_commit-$arch
+[ -d "$old" ] || build_old_version "$old"
+archive=$("$here/make-root.sh" systemd-sysv libnss-systemd dbus sudo rpm curl jq sqlite3 iproute2 procps poppler-utils \
+    avahi-daemon avahi-utils bubblewrap passwd libreoffice-{writer,calc,impress}-nogui \
+    faketime fonts-crosextra-carlito libheif-examples tesseract-ocr tesseract-ocr-vie)
+mkdir -m 0755 "$root"
+tar -x -f "$archive" -C "$root" --numeric-owner
+
+mkdir "$root/test"
+cp -r "$old" "$root/test/old"
+collect . "$server" v9.0.0 "$root/test/new"
+mkdir "$root/test/next"
+packaging/linux/packages.sh server "$server" "$arch" v9.0.1 "$root/test/next" >/dev/null
+cp "$here"/{scenarios,helpers}.sh "$root/test/"
+cp -r server/internal/document/convert/office/testdata "$root/test/samples"
+
+cat >"$root/etc/systemd/system/scenarios.service" <<END
+[Unit]
+Wants=dbus.service
+After=dbus.service
+SuccessAction=exit-force
+FailureAction=exit-force
+
+[Service]
+Type=oneshot
+ExecStart=/test/scenarios.sh $*
+StandardOutput=append:/test/log
 END
-chmod +x "$root/usr/bin/systemctl"
-cp -a "$root" "$work/fedora"
 
-expect_calls() { # expect_calls CALLS: asserts the exact systemctl calls since the last check
-    [ "$(paste -sd, "$root/run/systemctl-calls")" = "$1" ] || fail "systemctl calls: got $(paste -sd, "$root/run/systemctl-calls"), want $1"
-    rm "$root/run/systemctl-calls"
-}
-package() { # package VERSION
-    packaging/linux/packages.sh server "$server" "$(go env GOARCH)" "$1" "$work" >"$work/nfpm.log"
-}
-dpkg_in() {
-    dpkg --root="$root" --force-not-root --log=/dev/null "$@" >"$work/package.log" 2>&1 || fail "dpkg $*"
-}
-rpm_in() {
-    rpm --root="$root" --force-debian "$@" >"$work/package.log" 2>&1 || fail "rpm $*"
-}
-expect_output() { grep -q "$1" "$work/package.log" || fail "the package output does not contain: $1"; }
-start() { # start TEXT: starts the installed server and waits for TEXT in its output
-    : >"$work/server.log" # the background job truncates it too late for the first grep
-    PHONGHOP_DATA=$data PHONGHOP_FIRST_PAGE=true "$root/usr/bin/phonghop-server" serve --listen 127.0.0.1:0 --no-mdns --backups - >"$work/server.log" 2>&1 &
-    server_pid=$!
-    for _ in {1..3000}; do # startup can take minutes on a busy disk
-        grep -q "$1" "$work/server.log" && return
-        kill -0 "$server_pid" 2>/dev/null || {
-            wait "$server_pid" && code=0 || code=$?
-            fail "the server exited with $code before printing: $1"
-        }
-        sleep 0.1
-    done
-    fail "the server did not print: $1"
-}
-stop() {
-    kill "$server_pid"
-    wait "$server_pid" || fail 'the server did not exit cleanly'
-    server_pid=''
-}
+options=(--quiet --directory "$root" --machine phonghop-test --private-network --register=no --link-journal=no --console=read-only)
+[ -d /run/systemd/system ] || options+=(--keep-unit)
+: >"$root/test/log"
+systemd-nspawn "${options[@]}" --boot -- --unit=scenarios.service >"$work/console" 2>&1 </dev/null &
+tail --pid=$! -n +1 -f "$root/test/log"
 
-# Creates a room with the installed version and checks that it survives an upgrade.
-check_upgrade() { # check_upgrade UPGRADE_COMMAND...
-    [ "$(stat -c %a "$root/etc/phonghop/server.env")" = 600 ] || fail 'the settings file does not have mode 600'
-    grep -q '^ExecStart=/usr/bin/phonghop-server ' "$root/usr/lib/systemd/system/phonghop.service" || fail 'the unit starts the wrong binary'
-    expect_output 'phonghop-server setup'
-    expect_calls 'enable phonghop.service,daemon-reload,restart phonghop.service'
-    echo '#mine' >>"$root/etc/phonghop/server.env"
-
-    start 'no room yet'
-    PHONGHOP_PIN=480263 "$root/usr/bin/phonghop-server" setup --at "$(grep -o 'http://[0-9.:]*' "$work/server.log")" \
-        --room 'Phòng họp số 2' --secretary 'Trần Thị Thu Vân' >"$work/setup.log" || fail 'room setup failed'
-
-    # Upgrade while the server is running, as in production.
-    "$@"
-    expect_calls 'daemon-reload,is-enabled --quiet phonghop.service,restart phonghop.service'
-    "$root/usr/bin/phonghop-server" restore --check "$root/var/backups/phonghop-before-upgrade.backup" >"$work/restore.log" || fail 'no valid pre-upgrade backup'
-    grep -q '#mine' "$root/etc/phonghop/server.env" || fail 'the upgrade lost the settings'
-    stop
-    start 'Phòng họp số 2'
-    stop
-}
-
-package v0.1.0
-package v0.1.1
-dpkg_in -i "$work"/phonghop-server_0.1.0_*.deb
-check_upgrade dpkg_in -i "$work"/phonghop-server_0.1.1_*.deb
-
-dpkg_in -r phonghop-server
-expect_output 'sudo rm -r /var/lib/phonghop'
-expect_calls 'stop phonghop.service,daemon-reload'
-grep -q '#mine' "$root/etc/phonghop/server.env" || fail 'the settings were deleted'
-
-# A reinstalled server uses the existing data, as the removal message promises.
-dpkg_in -i "$work"/phonghop-server_0.1.1_*.deb
-expect_calls 'daemon-reload,is-enabled --quiet phonghop.service,restart phonghop.service'
-dpkg_in -P phonghop-server
-[ ! -e "$root/etc/phonghop/server.env" ] || fail 'the settings are still there after the purge'
-[ -s "$data/phonghop.db" ] || fail 'the database was deleted'
-[ ! -e "$root/usr/bin/phonghop-server" ] || fail 'the binary was not removed'
-[ -z "$(ls "$root/etc/systemd/system/multi-user.target.wants")" ] || fail 'the service is still enabled'
-rm "$root/run/systemctl-calls"
-
-# The package replaces a server installed by install.sh and keeps its data.
-mkdir -p "$root/etc/systemd/system" "$root/usr/local/bin"
-cp packaging/linux/phonghop.service "$root/etc/systemd/system/"
-touch "$root/usr/local/bin/phonghop-server"
-dpkg_in -i "$work"/phonghop-server_0.1.1_*.deb
-expect_output 'taken over'
-[ ! -e "$root/etc/systemd/system/phonghop.service" ] || fail 'the old unit overrides the packaged one'
-! grep -q 'setup' "$work/package.log" || fail 'setup is suggested although the room exists'
-
-use_root fedora
-rpm_in -i "$work"/phonghop-server-0.1.0*.rpm
-check_upgrade rpm_in -U "$work"/phonghop-server-0.1.1*.rpm
-rpm_in -V --noconfig phonghop-server
-rpm_in -e phonghop-server
-expect_output 'sudo rm -r /var/lib/phonghop'
-expect_calls 'disable phonghop.service,stop phonghop.service,daemon-reload'
-grep -q '#mine' "$root/etc/phonghop/server.env.rpmsave" || fail 'the settings were deleted'
-[ -s "$data/phonghop.db" ] || fail 'the database was deleted'
-[ ! -e "$root/usr/bin/phonghop-server" ] || fail 'the binary was not removed'
-echo 'the packages were installed, upgraded and removed without data loss'
+# The exit status cannot tell a passed test from a container that was shut down.
+if [ ! -e "$root/test/passed" ]; then
+    grep -q '^FAIL' "$root/test/log" || tail -n 30 "$work/console"
+    exit 1
+fi
