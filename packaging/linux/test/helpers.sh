@@ -153,7 +153,7 @@ watch_program() {
 #!/bin/sh
 keys=hidden server=hidden
 [ ! -r $data/secret.key ] || keys=readable
-! grep -qsx phonghop-server /proc/[0-9]*/comm || server=visible
+grep -qsx bwrap /proc/1/comm || server=visible # it has no PID namespace of its own
 echo "keys \$keys, server \$server, network \$(tail -n +3 /proc/net/dev | cut -d: -f1 | xargs)" >>"\${HOME%/run-*}/$1.seen"
 exec /usr/bin/$1 "\$@"
 END
