@@ -37,7 +37,7 @@ func TestReminderIDsAreScopedByRoom(t *testing.T) {
 	defer func() { _ = tools.Close() }()
 	var notifiers []reminder.Notifier
 	for _, name := range names {
-		f, err := Open(t.Context(), RoomStorageLocation{Dir: t.TempDir(), DocumentTools: tools}, sandbox.Optional, log)
+		f, err := Open(t.Context(), RoomStorageLocation{Dir: t.TempDir(), DocumentTools: tools}, log)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -31,7 +31,8 @@ func newUploader(dir string, pool *pdf.Pool) (*uploader, error) {
 		return nil, err
 	}
 	officeDir := filepath.Join(dir, "office")
-	converter, err := office.Open(officeDir, pool, sandbox.Optional, slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn})))
+	log := slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
+	converter, err := office.Open(officeDir, pool, sandbox.Optional, log)
 	if err != nil {
 		return nil, err
 	}

@@ -33,7 +33,7 @@ var adviceByProblem = map[Problem]string{
 	ProblemLate:          "leave the server running, and check the disk or share",
 	ProblemFolderMissing: "reconnect the disk or share, or create the folder; the server retries every 5 minutes",
 	ProblemDiskFull:      "free some space on the backup disk and on the data disk; the server retries every 5 minutes",
-	ProblemAccessDenied:  "give the server's user write access; under systemd use a folder below /mnt or /media, or add it to ReadWritePaths=",
+	ProblemAccessDenied:  "give the server's user write access; under systemd use a folder below /mnt or /media, or ReadWritePaths=",
 	ProblemStalled:       "check the disk or share, and mount it again if it hangs",
 	ProblemFailed:        "check the disk; the server retries every 5 minutes",
 }

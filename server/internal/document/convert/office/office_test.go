@@ -30,7 +30,8 @@ func newTestConverter(t testing.TB) *Converter {
 	t.Helper()
 	prereq.SkipInQuickTier(t, "LibreOffice")
 	prereq.RequirePrograms(t, "soffice", "pdftotext")
-	c, err := Open(filepath.Join(t.TempDir(), "Phòng họp & 1"), &fakeImageConverter{}, sandbox.Optional, slog.New(slog.NewTextHandler(t.Output(), nil)))
+	log := slog.New(slog.NewTextHandler(t.Output(), nil))
+	c, err := Open(filepath.Join(t.TempDir(), "Phòng họp & 1"), &fakeImageConverter{}, sandbox.Optional, log)
 	if err != nil {
 		t.Fatal(err)
 	}

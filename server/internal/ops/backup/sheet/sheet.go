@@ -48,7 +48,10 @@ var (
 // steps returns the instructions for a restore.
 func (s *Sheet) steps() []step {
 	commands := s.Commands
-	backups := bilingualText{Vi: "DATA: thư mục dữ liệu; BACKUPS: thư mục sao lưu", En: "DATA: the data folder; BACKUPS: the backup folder"}
+	backups := bilingualText{
+		Vi: "DATA: thư mục dữ liệu; BACKUPS: thư mục sao lưu",
+		En: "DATA: the data folder; BACKUPS: the backup folder",
+	}
 	if commands.DefaultBackups != "" {
 		backups.Vi = "BACKUPS: thư mục sao lưu, mặc định là " + commands.DefaultBackups
 		backups.En = "BACKUPS: the backup folder, by default " + commands.DefaultBackups
@@ -128,7 +131,8 @@ func (s *Sheet) HTML() (template.HTML, error) {
 		}
 	}
 	err = htmlTemplate.Execute(&out, map[string]any{
-		"Title": title, "Warning": warning, "Steps": s.steps(), "Room": s.Room, "KeyID": s.KeyID, "Lines": s.keyLines(), "Side": side, "Path": path.String(),
+		"Title": title, "Warning": warning, "Steps": s.steps(), "Room": s.Room,
+		"KeyID": s.KeyID, "Lines": s.keyLines(), "Side": side, "Path": path.String(),
 	})
 	return template.HTML(out.String()), err //nolint:gosec // escaped by the template
 }

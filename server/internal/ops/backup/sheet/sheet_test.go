@@ -25,7 +25,12 @@ func TestGuidesHaveTheCommandsOfTheSheet(t *testing.T) {
 }
 
 func TestSheetWithAllCommandsFitsOnePage(t *testing.T) {
-	s := Sheet{Room: strings.Repeat("Phòng họp ", 10), Key: keyPrefix + strings.Repeat("Q", 58), KeyID: "0123ABCD", Commands: SystemdCommands}
+	s := Sheet{
+		Room:     strings.Repeat("Phòng họp ", 10),
+		Key:      keyPrefix + strings.Repeat("Q", 58),
+		KeyID:    "0123ABCD",
+		Commands: SystemdCommands,
+	}
 	pdf, err := s.PDF(time.Now())
 	if err != nil {
 		t.Fatal(err)
