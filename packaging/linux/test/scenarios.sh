@@ -15,8 +15,6 @@ trap 'fail "exit status $? of: $BASH_COMMAND"' ERR
 
 # prepare_host makes the container more like a real machine.
 prepare_host() {
-    # systemd-nspawn covers parts of /proc, and bubblewrap then cannot mount its own. Nothing changes kernel settings after the boot.
-    mount -t proc proc /proc
     mount --make-rshared /
 
     # A network for mDNS. It has no way out of the container.
@@ -115,6 +113,8 @@ scenario_sandbox() {
     wait_for has_recognised_text
     expect_sandboxed tesseract
     expect_equal "$(health office) $(health ocr)" 'good good'
+    # On a real machine, a mount below /proc costs the sandbox its PID namespace. Under systemd-nspawn it does not.
+    expect_not grep ' /proc/' "/proc/$(systemctl show --value -p MainPID phonghop)/mounts"
 
     # Some distributions forbid user namespaces.
     mkdir /etc/systemd/system/phonghop.service.d
