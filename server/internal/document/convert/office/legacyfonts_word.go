@@ -213,7 +213,12 @@ func wordEditors(s wordStyles, name fileNameField, decoder *textDecoder) func(pa
 		case path.Dir(part) == "word/theme":
 			return setThemeFonts(s.themeFonts)
 		case path.Dir(part) == "word" && path.Ext(part) == ".xml":
-			return func(data []byte) []byte { return transcode(convertWordFieldsToText(data, name)) }
+			return func(data []byte) []byte {
+				data = unwrapListControls(data)
+				data = showWebHiddenText(data)
+				data = convertWordFieldsToText(data, name)
+				return transcode(data)
+			}
 		}
 		return drawingEditor(part, decoder)
 	}
