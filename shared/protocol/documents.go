@@ -85,8 +85,8 @@ type (
 		SubstitutedFonts []string `json:"substituted_fonts,omitempty"`
 		// LegacyTextConverted is true if text in a pre-Unicode encoding (TCVN3, VNI) was converted to Unicode.
 		LegacyTextConverted bool `json:"legacy_text_converted,omitempty"`
-		// MissingText lists the first 5 places of the uploaded file whose words or numbers are not all in the converted
-		// document. MissingTextCount is the number of all such places.
+		// MissingText lists the first 5 places where the converted document has added or lost words or numbers.
+		// MissingTextCount is the number of all such places.
 		MissingText      []MissingText `json:"missing_text,omitempty"`
 		MissingTextCount int           `json:"missing_text_count,omitempty"`
 		// Omissions lists what the uploaded file has and the converted document lacks, with one entry for each kind.
@@ -100,12 +100,13 @@ type (
 		StampPending bool `json:"stamp_pending,omitempty"`
 	}
 
-	// MissingText is a place of an uploaded file that lost text in conversion. Each string has at most 60 characters.
+	// MissingText is a place of an uploaded file that lost text in conversion. If Place is "page", it is a line of the
+	// converted document with text that the uploaded file lacks. Each string has at most 60 characters.
 	MissingText struct {
-		Place string `json:"place"`         // "paragraph", "footnote", "table", "cell" or "slide"
-		Ref   string `json:"ref,omitempty"` // the number of the table or slide, or a cell such as "Dự toán!B4"
-		Start string `json:"start"`         // the beginning of the paragraph or cell
-		Words string `json:"words"`         // the missing words and numbers
+		Place string `json:"place"`         // "paragraph", "footnote", "table", "cell", "slide" or "page"
+		Ref   string `json:"ref,omitempty"` // the number of the table, slide or page, or a cell such as "Dự toán!B4"
+		Start string `json:"start"`         // the beginning of the paragraph, cell or line
+		Words string `json:"words"`         // the missing or added words and numbers
 	}
 
 	// Omission counts the things of one kind that conversion left out. Places names the first MaxOmissionPlaces of them.

@@ -18,7 +18,9 @@ type Conversion struct {
 	LegacyTextConverted bool
 	// SourceText is the text that the PDF must contain. It is empty if the format is not checked.
 	SourceText []textcheck.Passage
-	Omissions  []protocol.Omission
+	// GeneratedText is what the PDF may contain besides SourceText.
+	GeneratedText textcheck.Generated
+	Omissions     []protocol.Omission
 }
 
 // ConversionWarnings describes how a converted document may differ from the uploaded file.
@@ -27,10 +29,10 @@ type ConversionWarnings struct {
 	ReplacedFonts []string `json:"replaced_fonts,omitempty"`
 	// LegacyTextConverted means that text in a pre-Unicode encoding (TCVN3, VNI) was converted to Unicode.
 	LegacyTextConverted bool `json:"legacy_text_converted,omitempty"`
-	// MissingText lists the first MaxMissingText places whose words or numbers are not all in the PDF.
+	// MissingText lists the first MaxMissingText places where the PDF has added or lost words or numbers.
 	// MissingTextCount is the number of all such places.
-	MissingText      []textcheck.Loss `json:"missing_text,omitempty"`
-	MissingTextCount int              `json:"missing_text_count,omitempty"`
+	MissingText      []textcheck.Difference `json:"missing_text,omitempty"`
+	MissingTextCount int                    `json:"missing_text_count,omitempty"`
 	// Omissions lists what the original file has and no PDF shows, such as comments.
 	Omissions []protocol.Omission `json:"omissions,omitempty"`
 }
@@ -48,42 +50,45 @@ func (s *Service) checkConversion(ctx context.Context, hash string, c Conversion
 	if len(c.SourceText) == 0 {
 		return warnings
 	}
-	text, err := s.readAllText(ctx, hash)
+	pages, err := s.readAllText(ctx, hash)
 	if err != nil {
 		s.config.Log.Warn("converted document was not compared with its source", "document", hash, "error", err)
 		return warnings
 	}
-	losses := textcheck.Compare(c.SourceText, text)
-	warnings.MissingText, warnings.MissingTextCount = append(warnings.MissingText, losses[:min(len(losses), MaxMissingText)]...), len(losses)
+
+	differences := textcheck.FindAdditions(c.SourceText, c.GeneratedText, pages) // first, because a changed figure looks right
+	differences = append(differences, textcheck.Compare(c.SourceText, strings.Join(pages, ""))...)
+	warnings.MissingText = append(warnings.MissingText, differences[:min(len(differences), MaxMissingText)]...)
+	warnings.MissingTextCount = len(differences)
 	return warnings
 }
 
-// readAllText returns the text of a stored PDF that has no record yet. Each page is a separate job, so that readers of
-// other documents do not wait for the whole file.
-func (s *Service) readAllText(ctx context.Context, hash string) (string, error) {
+// readAllText returns the text of each page of a stored PDF that has no record yet. Each page is a separate job, so that
+// readers of other documents do not wait for the whole file.
+func (s *Service) readAllText(ctx context.Context, hash string) ([]string, error) {
 	path, err := s.config.Blobs.Path(hash)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	info, err := runJob(ctx, s.jobs, hash+"/compare", false, func(ctx context.Context) (Info, error) { return s.config.Renderer.Inspect(ctx, path) })
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	if info.PageCount() > maxComparedPages {
-		return "", fmt.Errorf("it has more than %d pages", maxComparedPages)
+		return nil, fmt.Errorf("it has more than %d pages", maxComparedPages)
 	}
-	var all strings.Builder
+	var pages []string
 	for page := 1; page <= info.PageCount(); page++ {
 		text, err := runJob(ctx, s.jobs, fmt.Sprintf("%s/compare/%d", hash, page), false, func(ctx context.Context) (Text, error) {
 			return s.config.Renderer.Text(ctx, path, page)
 		})
 		if err != nil {
-			return "", err
+			return nil, err
 		}
 		if text.Truncated {
-			return "", errors.New("a page has too much text")
+			return nil, errors.New("a page has too much text")
 		}
-		all.WriteString(text.String())
+		pages = append(pages, text.String())
 	}
-	return all.String(), nil
+	return pages, nil
 }

@@ -93,13 +93,13 @@ func TestOriginalIsStoredWithConvertedPDF(t *testing.T) {
 func TestUploadReportsTextLostInConversion(t *testing.T) {
 	t.Parallel()
 	converter := &fakeConverter{dir: t.TempDir()}
-	for _, text := range strings.Fields("page-1 page-3 41 42 43 44 45 46") { // the pages have the texts page-1 to page-3
+	for _, text := range strings.Fields("page-1 page-2 page-3 41 42 43 44 45 46") { // the pages have the texts page-1 to page-3
 		converter.sourceText = append(converter.sourceText, textcheck.Passage{Place: textcheck.Slide, Ref: "2", Text: text})
 	}
 	s := newService(t, func(c *Config) { c.Converter = converter })
 	for range 2 { // the second upload gets the stored warnings
 		d, err := s.Upload(t.Context(), "tcvn3.doc", strings.NewReader("office 3 pages"))
-		got, first := d.Info.ConversionWarnings, textcheck.Loss{Place: textcheck.Slide, Ref: "2", Start: "41", Words: "41"}
+		got, first := d.Info.ConversionWarnings, textcheck.Difference{Place: textcheck.Slide, Ref: "2", Start: "41", Words: "41"}
 		if err != nil || !got.LegacyTextConverted || got.MissingTextCount != 6 || len(got.MissingText) != MaxMissingText || got.MissingText[0] != first {
 			t.Errorf("warnings = %+v, error = %v", got, err)
 		}
@@ -134,5 +134,18 @@ func TestUploadWhileOriginalIsBeingRecordedIsNotConvertedAgain(t *testing.T) {
 	first.Wait()
 	if n := converter.runCount.Load(); n != 1 {
 		t.Errorf("converted %d times", n)
+	}
+}
+
+func TestUploadReportsTextAddedInConversion(t *testing.T) {
+	t.Parallel()
+	converter := &fakeConverter{dir: t.TempDir(), sourceText: []textcheck.Passage{{Place: textcheck.Paragraph, Text: "page-1 page-2"}}}
+	s := newService(t, func(c *Config) { c.Converter = converter })
+
+	d, err := s.Upload(t.Context(), "form.docx", strings.NewReader("office 3 pages"))
+
+	got := d.Info.MissingText
+	if err != nil || len(got) != 1 || got[0].Place != textcheck.Page || got[0].Ref != "3" || got[0].Words != "page" {
+		t.Errorf("differences = %+v, error = %v", got, err)
 	}
 }

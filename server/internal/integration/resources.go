@@ -132,7 +132,7 @@ type DocumentList struct {
 type UploadResult struct {
 	Document         Document            `json:"document"`
 	MissingGlyphs    bool                `json:"missing_glyphs,omitempty" doc:"Some letters cannot be drawn. A person should check the PDF."`
-	MissingTextCount int                 `json:"missing_text_count,omitempty" doc:"Passages of an office file that the PDF lacks. A person should check the PDF."`
+	MissingTextCount int                 `json:"missing_text_count,omitempty" doc:"Places where the PDF of an office file has lost or added text. A person should check the PDF."`
 	Omissions        []protocol.Omission `json:"omissions,omitempty" doc:"Comments, tracked changes, hidden slides and other parts of an office file that the PDF lacks."`
 }
 

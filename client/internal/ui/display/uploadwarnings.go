@@ -49,6 +49,8 @@ func UploadWarnings(upload admin.Upload) string {
 
 func describeMissingText(m protocol.MissingText) string {
 	switch m.Place {
+	case "page":
+		return i18n.T("desk.added_text_on_page", m.Ref, m.Start, m.Words)
 	case "table":
 		return i18n.T("desk.missing_text_in_table", m.Ref, m.Words)
 	case "cell":

@@ -1,5 +1,6 @@
-// Package textcheck finds the words and numbers that a conversion lost. [Compare] takes the [Passage] values of the
-// source file and the text of the result, and returns a [Loss] for each passage that is incomplete.
+// Package textcheck finds the words and numbers that a conversion lost or added. It compares the [Passage] values of the
+// source file with the text of the result. [Compare] returns a [Difference] for each passage that is incomplete, and
+// [FindAdditions] one for each line of the result that has more than the source.
 package textcheck
 
 import (
@@ -21,6 +22,7 @@ const (
 	Table     Place = "table"     // the table's 1-based number
 	Cell      Place = "cell"      // sheet and cell, such as "Dự toán!B4"
 	Slide     Place = "slide"     // the slide's 1-based number
+	Page      Place = "page"      // the 1-based number of a page of the result, which has words that the source lacks
 )
 
 // Passage is a paragraph or cell that the author of the source file can see.
@@ -30,15 +32,16 @@ type Passage struct {
 	Text  string
 }
 
-// Loss describes a passage with missing words. Each string has at most MaxExcerptRunes runes.
-type Loss struct {
+// Difference describes a passage with missing words or, if Place is Page, a line with added words. Each string has at
+// most MaxExcerptRunes runes.
+type Difference struct {
 	Place Place  `json:"place"`
 	Ref   string `json:"ref,omitempty"`
-	Start string `json:"start"` // the beginning of the passage
-	Words string `json:"words"` // the missing words and numbers, separated by spaces
+	Start string `json:"start"` // the beginning of the passage or line
+	Words string `json:"words"` // the missing or added words and numbers, separated by spaces
 }
 
-// MaxExcerptRunes limits the strings of a Loss.
+// MaxExcerptRunes limits the strings of a Difference.
 const MaxExcerptRunes = 60
 
 // minDistinctBytes is the length from which a word is unlikely to occur by chance inside other words.
@@ -47,7 +50,7 @@ const minDistinctBytes = 7
 // Compare returns the passages of source that have words or numbers which result lacks, in the order of source. It
 // ignores order, case, punctuation, the separators in numbers and line breaks inside words. It counts repetitions: a
 // number that the source has three times must be in the result three times.
-func Compare(source []Passage, result string) []Loss {
+func Compare(source []Passage, result string) []Difference {
 	resultTokens := tokenize(result)
 	unmatched := map[string]int{}
 	for _, t := range resultTokens {
@@ -74,7 +77,7 @@ func Compare(source []Passage, result string) []Loss {
 		spare[t.key]--
 		return spare[t.key] >= 0
 	}
-	var losses []Loss
+	var losses []Difference
 	for i, p := range source {
 		var words []string
 		for _, t := range missing[i] {
@@ -83,7 +86,7 @@ func Compare(source []Passage, result string) []Loss {
 			}
 		}
 		if len(words) > 0 {
-			losses = append(losses, Loss{Place: p.Place, Ref: excerpt(p.Ref), Start: excerpt(p.Text), Words: excerpt(strings.Join(words, " "))})
+			losses = append(losses, Difference{Place: p.Place, Ref: excerpt(p.Ref), Start: excerpt(p.Text), Words: excerpt(strings.Join(words, " "))})
 		}
 	}
 	return losses

@@ -38,3 +38,36 @@ func TestCompare(t *testing.T) {
 		}
 	}
 }
+
+func TestFindAdditions(t *testing.T) {
+	for _, c := range []struct {
+		name, source, result string // "|" separates the passages and the pages
+		generated            Generated
+		want                 []string
+	}{
+		{"digit before a figure", "Ô tô|20.000 đồng", "Ô tô\n120.000 đồng", Generated{}, []string{"1: 120.000"}},
+		{"although a header has the digit", "20.000", "Mẫu 1 120.000", Generated{Text: []string{"Mẫu 1"}, MaxNote: 2}, []string{"1: 120.000"}},
+		{"although there is a chart", "20.000", "0 50 100 120.000", Generated{AnyFigure: true}, []string{"1: 120.000"}},
+		{"although it could be a list number", "20 xã", "120 xã", Generated{MaxCounter: 500}, []string{"1: 120"}},
+		{"although the source has it elsewhere", "tải 120.000|con 20.000", "tải 120.000|con 120.000", Generated{}, []string{"2: 120.000"}},
+		{"words", "30.000", "Choose an item.30.000", Generated{}, []string{"1: Choose an item"}},
+		{"repeated word", "xã họp|huyện không họp", "xã không họp|huyện không họp", Generated{}, []string{"1: không"}},
+		{"page numbers and headers", "thu|chi", "Dự thảo 1 thu|Dự thảo 2 chi", Generated{Text: []string{"Dự thảo"}}, nil},
+		{"list numbers", "thu|chi|vay", "IV. thu 2.11. chi đ) vay", Generated{MaxCounter: 11}, nil},
+		{"hyphenation and narrow cells", "international 1.234.567", "inter-\nnational 1.234.\n567", Generated{}, nil},
+		{"cells that touch", "tổng|cộng|15|2027", "tổngcộng 152027", Generated{}, nil},
+		{"note mark and decimals", "năm 2027|40", "năm 20271 40,00", Generated{MaxNote: 1}, nil},
+	} {
+		var source []Passage
+		for text := range strings.SplitSeq(c.source, "|") {
+			source = append(source, Passage{Place: Paragraph, Text: text})
+		}
+		var got []string
+		for _, added := range FindAdditions(source, c.generated, strings.Split(c.result, "|")) {
+			got = append(got, added.Ref+": "+added.Words)
+		}
+		if !slices.Equal(got, c.want) {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}

@@ -86,6 +86,29 @@ func (d *Document) Passages() (out []textcheck.Passage) {
 	return out
 }
 
+// Generated returns what a converted document may contain besides its passages. Table headers repeat, so that includes
+// the passages themselves.
+func (d *Document) Generated() textcheck.Generated {
+	const maxListStart = 1 << 20
+	var out textcheck.Generated
+	for _, b := range d.Blocks() {
+		out.Text = append(out.Text, b.text())
+	}
+	for n := range d.root.Descendants() {
+		if n.Type == html.TextNode {
+			out.Text = append(out.Text, n.Data)
+		}
+		if n.DataAtom == atom.Img || n.DataAtom == atom.Input || n.DataAtom == atom.Li {
+			out.Text = append(out.Text, attr(n, "alt"), attr(n, "value"))
+		}
+		if n.DataAtom == atom.Ol || n.DataAtom == atom.Li {
+			start, _ := strconv.Atoi(attr(n, "start")) // absent means 0
+			out.MaxCounter += 1 + min(max(start, 0), maxListStart)
+		}
+	}
+	return out
+}
+
 func isHidden(n *html.Node) bool {
 	switch n.Data {
 	case "head", "title", "script", "style", "xml", "template", "noscript", "noframes", "iframe", "select", "textarea", "button", "svg":

@@ -19,11 +19,17 @@ import (
 // checkLosses compares a converted file with its source.
 func checkLosses(t *testing.T, result document.Conversion, want []string) {
 	t.Helper()
+	if len(result.SourceText) == 0 && len(want) == 0 { // the format is not checked
+		return
+	}
 	text, err := exec.CommandContext(t.Context(), "pdftotext", "-raw", result.PDF, "-").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
 	var got []string
+	for _, added := range textcheck.FindAdditions(result.SourceText, result.GeneratedText, strings.Split(strings.TrimSuffix(string(text), "\f"), "\f")) {
+		got = append(got, "added: "+added.Words)
+	}
 	for _, loss := range textcheck.Compare(result.SourceText, string(text)) {
 		got = append(got, loss.Ref+": "+loss.Words)
 	}

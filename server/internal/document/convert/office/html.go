@@ -54,6 +54,7 @@ func (r *conversion) rewriteHTML(data []byte) error {
 	}
 	page.FitPage()
 	r.sourceText = page.Passages()
+	r.generatedText = page.Generated()
 	if data, err = page.Bytes(); err != nil {
 		return document.Refuse(document.CodeBroken, "%v", err)
 	}

@@ -146,7 +146,7 @@ func (c *Converter) Convert(ctx context.Context, file, name string, use func(doc
 func (r *conversion) result() document.Conversion {
 	return document.Conversion{
 		PDF: r.currentFilePath(), ReplacedFonts: r.converter.missingFonts(r.decoder.usedFonts), LegacyTextConverted: r.decoder.converted,
-		SourceText: r.sourceText, Omissions: r.omissions,
+		SourceText: r.sourceText, GeneratedText: r.generatedText, Omissions: r.omissions,
 	}
 }
 
@@ -163,6 +163,7 @@ type conversion struct {
 	decoder         *textDecoder
 	omissions       omissionList
 	sourceText      []textcheck.Passage // of the input of the last step
+	generatedText   textcheck.Generated
 }
 
 func (r *conversion) currentFilePath() string { return r.pathFor(r.stepNumber, r.format) }
@@ -279,6 +280,8 @@ func (r *conversion) validateAndEditBeforeConversion() error {
 	}
 	r.advanceStep(r.format)
 	r.sourceText = readSourceText(path, r.format)
+	r.generatedText = readGeneratedText(path, r.format, r.sourceText)
+	r.generatedText.Text = append(r.generatedText.Text, r.fileName.name)
 	return nil
 }
 

@@ -72,7 +72,7 @@ var sampleSaveTime = time.Date(2026, 5, 8, 18, 30, 0, 0, vietnamZone)
 func TestFilesFromDifferentProducers(t *testing.T) {
 	c := newTestConverter(t)
 	prereq.RequirePrograms(t, "faketime")
-	samples := slices.Concat(wordSamples(t), excelSamples(t), powerPointSamples(t), damageSamples(t), xmlSamples(t))
+	samples := slices.Concat(wordSamples(t), excelSamples(t), powerPointSamples(t), damageSamples(t), xmlSamples(t), formSamples(t))
 	if len(samples) < 20 {
 		t.Errorf("%d files", len(samples))
 	}

@@ -20,7 +20,7 @@ func readSourceText(file string, format fileFormat) []textcheck.Passage {
 	defer func() { _ = z.Close() }() // read-only
 	switch format {
 	case docx:
-		return readWordText(&z.Reader)
+		return scanWordText(&z.Reader).passages
 	case xlsx:
 		return readWorkbookText(&z.Reader)
 	case pptx:
@@ -135,9 +135,12 @@ type wordTextReader struct {
 	usedNotes          map[string]bool // "footnote" or "endnote", followed by the ID
 	openFields         int
 	tables, openTables int
+	// unchecked is the text that the PDF may have any number of times: what is not in a passage, and repeated rows.
+	unchecked      strings.Builder
+	headerRowDepth int // the number of open elements at the row that repeats on each page; 0 outside such a row
 }
 
-func readWordText(z *zip.Reader) []textcheck.Passage {
+func scanWordText(z *zip.Reader) *wordTextReader {
 	r := &wordTextReader{hiddenStyles: map[string]bool{}, usedNotes: map[string]bool{}}
 	style := ""
 	walkPart(z, "word/styles.xml", func(e xmlToken) {
@@ -154,10 +157,27 @@ func readWordText(z *zip.Reader) []textcheck.Passage {
 	r.place, r.ref = textcheck.Footnote, ""
 	walkPart(z, "word/footnotes.xml", r.visit)
 	walkPart(z, "word/endnotes.xml", r.visit)
-	return r.passages
+	return r
+}
+
+// collectUnchecked adds to r.unchecked. Call it before the token is visited.
+func (r *wordTextReader) collectUnchecked(e xmlToken) {
+	if len(r.open) < r.headerRowDepth {
+		r.headerRowDepth = 0
+	}
+	isUnchecked := r.skipDepth > 0 || r.openFields > 0 || r.headerRowDepth > 0
+	switch {
+	case e.text != nil && isUnchecked && (r.parent(0) == "t" || r.parent(0) == "instrText"): // some fields show their instruction
+		r.unchecked.Write(e.text)
+	case e.start != nil && e.start.Name.Local == "tblHeader" && r.headerRowDepth == 0:
+		r.headerRowDepth = len(r.open) - 1
+	case slices.Contains([]string{"p", "br", "tab", "fldChar", "fldSimple"}, e.endTagName):
+		r.unchecked.WriteByte(' ')
+	}
 }
 
 func (r *wordTextReader) visit(e xmlToken) {
+	r.collectUnchecked(e)
 	if e.text == nil || r.openFields == 0 { // the fields that were not frozen are recomputed
 		r.passageReader.visit(e)
 	}
