@@ -39,6 +39,8 @@ type (
 	// Contacts is the response of GET /v1/contacts.
 	Contacts struct {
 		Contacts map[roster.PersonID]roster.Contact `json:"contacts"`
+		// HomeRooms has the name of the home room of each guest from another room of a cluster. See [H40b].
+		HomeRooms map[roster.PersonID]string `json:"home_rooms,omitempty"`
 	}
 
 	// SendInvitations is the body of POST /v1/meetings/{meeting}/invitations. The client chooses the ID, which makes

@@ -110,6 +110,8 @@ type (
 		Program string    `json:"program,omitempty"`
 		System  string    `json:"system,omitempty"` // one of the System constants
 		Browser bool      `json:"browser,omitempty"`
+		// HomeRoom is the name of the person's home room, if that is another room. See [H40b].
+		HomeRoom string `json:"home_room,omitempty"`
 		DeviceReport
 	}
 

@@ -100,6 +100,9 @@ func (s *Services) unlockAdministrator(ctx context.Context, nameOrID string) (Un
 		return UnlockResult{}, fmt.Errorf("%q does not name exactly one administrator; use one of these IDs: %s", nameOrID, strings.Join(all, ", "))
 	}
 	p, pin := matches[0], temporaryPIN()
+	if err := s.Accounts.RequireHomeRoom(ctx, p.ID); err != nil { // before the log records an unlock
+		return UnlockResult{}, err
+	}
 	if err := s.AuditLog.RecordSignIn(ctx, protocol.SignInRecord{What: protocol.ConsoleUnlock, Person: string(p.ID), Name: p.Name}, ""); err != nil {
 		return UnlockResult{}, err
 	}

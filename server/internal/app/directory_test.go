@@ -36,6 +36,8 @@ type testRoom struct {
 	adminToken  string // the secretary's session token
 	secretaryID string // the secretary's ID
 	isIdle      func() bool
+	dir         string
+	accounts    postgres.SharedAccounts
 }
 
 const testPIN = "480263"
@@ -78,6 +80,8 @@ func openTestRooms(t *testing.T, names ...string) (out []*testRoom) {
 		}
 		tenant, address := serveTenant(t, at, log)
 		h := &testRoom{t: t, address: address, secretaryID: string(first.ID), isIdle: tenant.Idle}
+		h.dir = at.Dir
+		h.accounts = registry.SharedDirectory(name).Accounts()
 		h.adminToken = h.signIn(h.secretaryID)
 		out = append(out, h)
 	}

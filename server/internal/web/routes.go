@@ -57,7 +57,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Keys:    c.APIKeys, Webhooks: c.Webhooks, Documents: documents, AuditLog: c.AuditLog, Responder: responder,
 	}).Register(router)
 	reports := &api.ReportHandler{
-		Worker: c.Annotator, Statistics: c.Statistics, Admission: admit, Restore: c.Restore, AuditLog: c.AuditLog,
+		Worker: c.Annotator, Statistics: c.Statistics, Admission: admit, Restore: c.Restore, AuditLog: c.AuditLog, Accounts: c.Accounts,
 		Registry: c.Registry, KV: c.KV, Documents: c.Documents, Mail: c.Mail, Translator: responder.Translator, Room: c.RoomID, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, Now: c.Now,
 	}
 	reports.Register(router)

@@ -159,6 +159,8 @@ type SharedStore interface {
 	Store
 	// EndedSessions checks the given session IDs and returns the IDs of the sessions that are no longer active.
 	EndedSessions(ctx context.Context, ids []string) ([]string, error)
+	// HomeRoom returns the display name of the room that a person belongs to, and whether that is another room.
+	HomeRoom(ctx context.Context, person roster.PersonID) (room string, isOtherRoom bool, err error)
 }
 
 // RetentionOfSessionsAwaitingWipe is how long an expired session is kept if its device must still erase its data. A

@@ -50,6 +50,10 @@ func (a *extraPINAttemptsGrant) consumePINAttempt(ref deviceIdentity, now time.T
 // code. The method returns ErrNoPINOrPassword if the person has no PIN. After three codes, only one code per hour is
 // allowed, and further calls return *RateLimitError.
 func (s *Service) IssueAdmissionCode(ctx context.Context, person roster.PersonID) (protocol.SignInUnblockCode, error) {
+	if err := s.RequireHomeRoom(ctx, person); err != nil {
+		return protocol.SignInUnblockCode{}, err
+	}
+
 	n, err := rand.Int(s.rand, big.NewInt(1e9))
 	if err != nil {
 		return protocol.SignInUnblockCode{}, fmt.Errorf("get random bytes: %w", err)

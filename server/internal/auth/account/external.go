@@ -32,6 +32,10 @@ func (s *Service) SetIdentityProvider(p IdentityProvider) { s.provider = p }
 // EnsureAccount gives a person without a secret one that matches no PIN. The person can then have sessions and rate
 // limits, but can sign in only through the IdentityProvider until a PIN is set.
 func (s *Service) EnsureAccount(ctx context.Context, person roster.PersonID) error {
+	if err := s.RequireHomeRoom(ctx, person); err != nil {
+		return err
+	}
+
 	_, err := s.store.Secret(ctx, person)
 	if errors.Is(err, ErrNoPINOrPassword) {
 		_, err = s.store.SetSecret(ctx, person, s.hasher.dummyHash.String())
@@ -55,8 +59,21 @@ func (s *Service) verifyExternally(ctx context.Context, attempt signInAttempt, b
 	if stored == "" || s.provider == nil {
 		return "", ErrInvalidCredentials
 	}
-	if err = s.provider.Verify(ctx, attempt.person, secret); !errors.Is(err, ErrInvalidCredentials) {
+	err = s.askProvider(ctx, attempt.person, secret)
+	if !errors.Is(err, ErrInvalidCredentials) {
 		s.signInRateLimiter.undoFailedGuess(attempt, budget)
 	}
 	return stored, err
+}
+
+// askProvider lets only the home room's provider vouch for a person, because the session will be valid in all rooms.
+func (s *Service) askProvider(ctx context.Context, person roster.PersonID, secret string) error {
+	err := s.RequireHomeRoom(ctx, person)
+	if IsOtherRoom(err) {
+		return ErrInvalidCredentials
+	}
+	if err != nil {
+		return err
+	}
+	return s.provider.Verify(ctx, person, secret)
 }

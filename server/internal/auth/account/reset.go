@@ -46,6 +46,10 @@ func (st *accountSignInState) expirePINResetNotices(now time.Time) {
 
 // ResetSecret sets a person's secret on behalf of a secretary, and records a notice for the person; see PINResets.
 func (s *Service) ResetSecret(ctx context.Context, person roster.PersonID, pin string, by roster.Person) error {
+	if err := s.RequireHomeRoom(ctx, person); err != nil {
+		return err
+	}
+
 	if err := ValidateSecret(pin); err != nil {
 		return err
 	}

@@ -47,7 +47,8 @@ type Config struct {
 }
 
 // Service signs people in and manages their sessions. It is safe for concurrent use. It wraps store errors and returns
-// context errors unchanged.
+// context errors unchanged. In a cluster, the methods that change an account for somebody else return an
+// *OtherRoomError outside the person's home room.
 type Service struct {
 	store             Store
 	now               func() time.Time
@@ -107,6 +108,10 @@ func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin str
 	if !text.ValidID(string(person)) {
 		return ErrInvalidPersonID
 	}
+	if err := s.RequireHomeRoom(ctx, person); err != nil {
+		return err
+	}
+
 	secret, err := normaliseAndValidate(pin)
 	if err != nil {
 		return err
@@ -170,6 +175,10 @@ func (s *Service) isCurrentSecret(ctx context.Context, person roster.PersonID, s
 // RemoveSecret deletes a person's secret, so that they cannot sign in, and ends their sessions. A missing secret is
 // not an error.
 func (s *Service) RemoveSecret(ctx context.Context, person roster.PersonID) error {
+	if err := s.RequireHomeRoom(ctx, person); err != nil {
+		return err
+	}
+
 	ended, err := s.store.RemoveSecret(ctx, person)
 	if err != nil {
 		return fmt.Errorf("remove a PIN: %w", err)

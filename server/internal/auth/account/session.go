@@ -86,6 +86,10 @@ func (s *Service) Sessions(ctx context.Context, person roster.PersonID) (out []S
 // EndSession ends a person's session by ID and returns its previous state. The device keeps its data, as after normal
 // expiry. It returns ErrNoSession if there is no such session or it has a pending wipe.
 func (s *Service) EndSession(ctx context.Context, person roster.PersonID, id string) (Session, error) {
+	if err := s.RequireHomeRoom(ctx, person); err != nil {
+		return Session{}, err
+	}
+
 	records, err := s.store.Sessions(ctx, person)
 	if err != nil {
 		return Session{}, fmt.Errorf("look up session: %w", err)
@@ -108,6 +112,10 @@ func (s *Service) EndSession(ctx context.Context, person roster.PersonID, id str
 // EndSessionAndRequestDeviceWipe ends the session of a lost device, which must erase all its data when it next
 // connects. It returns the previous state of the session, or ErrNoSession.
 func (s *Service) EndSessionAndRequestDeviceWipe(ctx context.Context, person roster.PersonID, id string) (Session, error) {
+	if err := s.RequireHomeRoom(ctx, person); err != nil {
+		return Session{}, err
+	}
+
 	r, err := s.store.WipeSession(ctx, person, id)
 	if errors.Is(err, ErrNoSession) {
 		return Session{}, ErrNoSession

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/auth/account"
+	"phonghop/shared/domain/roster"
 )
 
 // fakeSharedStore is a SharedStore that pretends that another room or node has ended some sessions.
@@ -18,6 +19,10 @@ type fakeSharedStore struct {
 
 func (s *fakeSharedStore) EndedSessions(context.Context, []string) ([]string, error) {
 	return s.endedIDs, nil
+}
+
+func (*fakeSharedStore) HomeRoom(context.Context, roster.PersonID) (string, bool, error) {
+	return "", false, nil
 }
 
 func TestRevokeSessionsEndedElsewhere(t *testing.T) {

@@ -171,7 +171,7 @@ func (s *Service) applyLock(ctx context.Context, person roster.PersonID, l link,
 		if !l.Locked {
 			return nil
 		}
-		if err := errors.Join(s.config.Accounts.EnsureAccount(ctx, person), setLock()); err != nil {
+		if err := errors.Join(unlessGuest(s.config.Accounts.EnsureAccount(ctx, person)), setLock()); err != nil {
 			return err
 		}
 		l.Locked = false
@@ -193,7 +193,7 @@ func (s *Service) applyLock(ctx context.Context, person roster.PersonID, l link,
 		onLocked(person)
 	}
 	if s.config.Cluster != nil { // a lock applies to one room, but the PIN and the sessions are valid in all
-		return s.config.Accounts.RemoveSecret(ctx, person)
+		return unlessGuest(s.config.Accounts.RemoveSecret(ctx, person))
 	}
 	return nil
 }

@@ -120,7 +120,7 @@ func (s *Service) endSession(ctx context.Context, session account.Session) error
 	if _, err := s.config.Accounts.EndSession(ctx, session.Person, session.ID); errors.Is(err, account.ErrNoSession) {
 		return nil
 	} else if err != nil {
-		return err
+		return unlessGuest(err)
 	}
 	return s.config.AuditLog.RecordSignIn(ctx, protocol.SignInRecord{What: protocol.SignedOut, Person: string(session.Person),
 		Name: s.config.Roster.State().People[session.Person].Name, Device: session.Device, By: "OpenID Connect"}, "")

@@ -47,7 +47,6 @@ type ContactStore interface {
 // Cluster is the part of api.Directory that this package uses.
 type Cluster interface {
 	Claim(ctx context.Context, person roster.PersonID) (bool, error)
-	HomeRoom(ctx context.Context, person roster.PersonID) (room string, isOtherRoom bool, err error)
 }
 
 // Config holds a Service's dependencies.

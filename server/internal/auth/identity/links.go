@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
@@ -177,12 +178,19 @@ func (s *Service) checkLinkable(ctx context.Context, person roster.PersonID) err
 	if s.config.Roster.State().People[person].Kind != roster.KindPerson {
 		return &roster.Refusal{Code: protocol.CodeNotFound, What: "person"}
 	}
-	if s.config.Cluster == nil {
-		return nil
+	err := s.config.Accounts.RequireHomeRoom(ctx, person)
+	var other *account.OtherRoomError
+	if errors.As(err, &other) {
+		return &roster.Refusal{Code: protocol.CodeOtherRoom, What: other.HomeRoom}
 	}
-	home, isGuest, err := s.config.Cluster.HomeRoom(ctx, person)
-	if err == nil && isGuest {
-		return &roster.Refusal{Code: protocol.CodeOtherRoom, What: home}
+	return err
+}
+
+// unlessGuest drops the refusal to change a guest's account. A link can outlast the person's move to another home room, and
+// must not stop the checks of other people.
+func unlessGuest(err error) error {
+	if account.IsOtherRoom(err) {
+		return nil
 	}
 	return err
 }

@@ -65,12 +65,16 @@ func (r *memoryRoster) Do(_ context.Context, by roster.Actor, c roster.Command) 
 	return err
 }
 
-// fakeCluster has one guest, whose ID is "guest".
 type fakeCluster struct{}
 
 func (fakeCluster) Claim(context.Context, roster.PersonID) (bool, error) { return true, nil }
 
-func (fakeCluster) HomeRoom(_ context.Context, person roster.PersonID) (string, bool, error) {
+// storeWithGuest has one guest, whose ID is "guest".
+type storeWithGuest struct{ account.Store }
+
+func (storeWithGuest) EndedSessions(context.Context, []string) ([]string, error) { return nil, nil }
+
+func (storeWithGuest) HomeRoom(_ context.Context, person roster.PersonID) (string, bool, error) {
 	return "other", person == "guest", nil
 }
 
@@ -82,7 +86,8 @@ type fixture struct {
 }
 
 func newFixture(t *testing.T) fixture {
-	accounts, err := account.New(account.Config{Store: sqlitetest.New(t).Accounts(), Params: account.HashParams{MemoryKiB: 64, Iterations: 1}})
+	store := storeWithGuest{sqlitetest.New(t).Accounts()}
+	accounts, err := account.New(account.Config{Store: store, Params: account.HashParams{MemoryKiB: 64, Iterations: 1}})
 	f := fixture{t: t, dir: &fakeDirectory{}}
 	f.must(err)
 	f.Service, err = Open(t.Context(), Config{Roster: &memoryRoster{}, Accounts: accounts, Contacts: sqlitetest.New(t).MailQueue(), KV: sqlitetest.New(t).KVStore(),

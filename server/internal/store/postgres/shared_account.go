@@ -23,6 +23,9 @@ var ErrOtherRoom = errors.New("the person belongs to another room")
 // all rooms share.
 type SharedAccounts struct{ *SharedDirectory }
 
+// Without these methods, account.Service would not apply the rules of a cluster.
+var _ account.SharedStore = SharedAccounts{}
+
 // Accounts returns the store for password hashes and sessions.
 func (c *SharedDirectory) Accounts() SharedAccounts { return SharedAccounts{c} }
 

@@ -27,6 +27,22 @@ func (c *SharedDirectory) HomeRoom(ctx context.Context, person roster.PersonID) 
 	return title, isOtherRoom, nil
 }
 
+// HomeRoomsOfGuests returns the display name of the home room of each guest of this room.
+func (c *SharedDirectory) HomeRoomsOfGuests(ctx context.Context) (map[roster.PersonID]string, error) {
+	rows, _ := c.pool.Query(ctx, `SELECT p.id, coalesce(nullif(r.title, ''), p.room)
+		FROM member m JOIN person p ON p.id = m.person LEFT JOIN room r ON r.name = p.room WHERE m.room = $1 AND p.room <> $1`, c.room)
+	homeRooms := map[roster.PersonID]string{}
+	var person, title string
+	_, err := pgx.ForEachRow(rows, []any{&person, &title}, func() error {
+		homeRooms[roster.PersonID(person)] = title
+		return nil
+	})
+	if err != nil {
+		return nil, fmt.Errorf("list the home rooms of guests: %w", mapPgError(err))
+	}
+	return homeRooms, nil
+}
+
 // noIDConflictSQL is true if room $2 has never used the ID of person p for someone else.
 const noIDConflictSQL = `NOT EXISTS (SELECT FROM id_binding m WHERE m.room = $2 AND m.id = p.id AND m.number <> p.number)`
 

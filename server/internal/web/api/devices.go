@@ -63,9 +63,6 @@ func (h *PeopleHandler) reportLostDevice(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := h.requirePersonBelongsToThisRoom(r, p.ID); err != nil { // the wipe would remove the person's data of all rooms
-		return err
-	}
 	session, err := h.Accounts.EndSessionAndRequestDeviceWipe(r.Context(), p.ID, r.PathValue("device"))
 	if errors.Is(err, account.ErrNoSession) {
 		return httpx.ErrNotFound
@@ -96,6 +93,10 @@ func (h *PeopleHandler) listAllDevices(r httpx.Request) (out protocol.AllDevices
 	if err != nil {
 		return out, err
 	}
+	homeRooms, err := h.homeRoomsOfGuests(r.Context())
+	if err != nil {
+		return out, err
+	}
 	online := h.Hub.ConnectedSessionIDs()
 	out = protocol.AllDevices{Program: h.ProgramVersion, Devices: []protocol.DeviceState{}}
 	for id := range h.Registry.Roster().State().People {
@@ -109,7 +110,7 @@ func (h *PeopleHandler) listAllDevices(r httpx.Request) (out protocol.AllDevices
 			}
 			record := records[session.ID]
 			out.Devices = append(out.Devices, protocol.DeviceState{
-				SignedInDevice: toSignedInDevice(session, r.Caller), Person: string(id), Online: online[session.ID],
+				SignedInDevice: toSignedInDevice(session, r.Caller), Person: string(id), Online: online[session.ID], HomeRoom: homeRooms[id],
 				Seen: record.LastSeen, Program: record.ProgramVersion, System: record.OperatingSystem, Browser: record.IsBrowser, DeviceReport: record.Report,
 			})
 		}
@@ -142,9 +143,6 @@ func deviceLastSeenAt(d protocol.DeviceState) time.Time {
 // signOutDevice ends a person's session on one device. The device keeps its data, as when a session expires.
 func (h *PeopleHandler) signOutDevice(r httpx.Request) error {
 	p, err := h.personFromURLPath(r)
-	if err == nil {
-		err = h.requirePersonBelongsToThisRoom(r, p.ID) // a session is valid in all rooms
-	}
 	if err != nil {
 		return err
 	}

@@ -17,9 +17,8 @@ type Directory interface {
 	// HasIDConflict reports whether a person of this room has the same ID as a different person of another room. This
 	// room does not accept sessions for such an ID.
 	HasIDConflict(person roster.PersonID) bool
-	// HomeRoom returns the display name of the room that a person belongs to. It also reports whether that room differs
-	// from the room that this Directory serves.
-	HomeRoom(ctx context.Context, person roster.PersonID) (room string, isOtherRoom bool, err error)
+	// HomeRoomsOfGuests returns the display name of the home room of each guest of this room.
+	HomeRoomsOfGuests(ctx context.Context) (map[roster.PersonID]string, error)
 	// RequestPerson asks a person of another room to join this one with the order and roles of p. It returns false if
 	// there is no such person.
 	RequestPerson(ctx context.Context, p roster.Person, by roster.PersonID) (bool, error)
@@ -112,15 +111,10 @@ func (h *PeopleHandler) reservePersonID(r httpx.Request, person roster.PersonID)
 	return err
 }
 
-// requirePersonBelongsToThisRoom returns an error if the person belongs to another room of the cluster and is only a
-// guest in this room.
-func (h *PeopleHandler) requirePersonBelongsToThisRoom(r httpx.Request, person roster.PersonID) error {
-	if h.Directory == nil {
-		return nil
+// homeRoomsOfGuests returns the names of the home rooms of this room's guests. It is empty on a single server.
+func (h *PeopleHandler) homeRoomsOfGuests(ctx context.Context) (homeRooms map[roster.PersonID]string, err error) {
+	if h.Directory != nil {
+		homeRooms, err = h.Directory.HomeRoomsOfGuests(ctx)
 	}
-	home, isOtherRoom, err := h.Directory.HomeRoom(r.Context(), person)
-	if err == nil && isOtherRoom {
-		err = httpx.NewError(http.StatusForbidden, protocol.CodeOtherRoom, home)
-	}
-	return err
+	return homeRooms, err
 }

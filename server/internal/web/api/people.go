@@ -121,7 +121,7 @@ func (h *PeopleHandler) setPerson(r httpx.Request, body roster.Person) (out rost
 	}
 	existing.Order, existing.Admin, existing.Roles = body.Order, body.Admin, body.Roles // these are local to each room
 	if existing != body {
-		if err := h.requirePersonBelongsToThisRoom(r, body.ID); err != nil {
+		if err := h.Accounts.RequireHomeRoom(r.Context(), body.ID); err != nil {
 			return out, err
 		}
 	}
@@ -152,7 +152,8 @@ func (h *PeopleHandler) removePerson(r httpx.Request) error {
 		return err
 	}
 	h.Hub.DisconnectPerson(string(person))
-	if err := h.Accounts.RemoveSecret(r.Context(), person); err != nil {
+	err = h.Accounts.RemoveSecret(r.Context(), person)
+	if err != nil && !account.IsOtherRoom(err) { // a person who is still in another room keeps the PIN
 		return err
 	}
 	if err := h.Mail.Store.SetContact(r.Context(), person, roster.Contact{}); err != nil {
@@ -178,9 +179,6 @@ func (h *PeopleHandler) setPIN(r httpx.Request) error {
 	p, ok := h.Registry.Roster().State().People[person]
 	if !ok {
 		return httpx.ErrNotFound
-	}
-	if err := h.requirePersonBelongsToThisRoom(r, person); err != nil {
-		return err
 	}
 	if err := h.Accounts.ResetSecret(r.Context(), person, body.New, r.Caller.Person); err != nil {
 		return err
@@ -210,7 +208,11 @@ func (h *PeopleHandler) writeAuditEntryIgnoringCancel(r httpx.Request, record pr
 // listContacts returns everyone's contact details to administrators.
 func (h *PeopleHandler) listContacts(r httpx.Request) (protocol.Contacts, error) {
 	contacts, err := h.Mail.Store.Contacts(r.Context())
-	return protocol.Contacts{Contacts: contacts}, err
+	if err != nil {
+		return protocol.Contacts{}, err
+	}
+	homeRooms, err := h.homeRoomsOfGuests(r.Context())
+	return protocol.Contacts{Contacts: contacts, HomeRooms: homeRooms}, err
 }
 
 func (h *PeopleHandler) setContact(r httpx.Request, body roster.Contact) (out roster.Contact, err error) {
@@ -221,7 +223,7 @@ func (h *PeopleHandler) setContact(r httpx.Request, body roster.Contact) (out ro
 	if body, err = body.Normalize(); err != nil {
 		return out, err
 	}
-	if err := h.requirePersonBelongsToThisRoom(r, person); err != nil {
+	if err := h.Accounts.RequireHomeRoom(r.Context(), person); err != nil {
 		return out, err
 	}
 	return body, h.Mail.Store.SetContact(r.Context(), person, body)

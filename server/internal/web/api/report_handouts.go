@@ -94,6 +94,9 @@ func (h *ReportHandler) servePINHandouts(r httpx.Request) error {
 		if !ok {
 			return httpx.ErrNotFound
 		}
+		if err := h.Accounts.RequireHomeRoom(r.Context(), p.ID); err != nil {
+			return err
+		}
 		if len(slip.PIN) > protocol.MaxPINBytes {
 			return httpx.NewBadRequestError("pin")
 		}

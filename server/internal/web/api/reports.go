@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/admission"
+	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
@@ -35,6 +36,7 @@ import (
 // ReportHandler serves generated documents (minutes, invitations, vote records, lists and handouts), their manual edits
 // and templates, takes them from draft to issued, and sends invitations by email.
 type ReportHandler struct {
+	Accounts                *account.Service
 	AuditLog                *audit.Log
 	Registry                *engine.Registry
 	Restore                 *restorestate.State

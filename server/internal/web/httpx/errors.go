@@ -158,8 +158,11 @@ func mapAccountError(err error) *Error {
 		revoked     *account.SessionRevokedError
 		weak        *account.WeakSecretError
 		step        *account.StepError
+		otherRoom   *account.OtherRoomError
 	)
 	switch {
+	case errors.As(err, &otherRoom):
+		return NewError(http.StatusForbidden, protocol.CodeOtherRoom, otherRoom.HomeRoom)
 	case errors.As(err, &step):
 		return NewError(http.StatusForbidden, step.Code, step.What)
 	case errors.As(err, &rateLimited):

@@ -54,6 +54,7 @@ type Fake struct {
 	Bookings         []protocol.Booking
 	// PeopleOfOtherRooms lists the people who are on the rosters of other rooms, or is nil if there are none.
 	PeopleOfOtherRooms []protocol.DirectoryPerson
+	HomeRooms          map[meeting.PersonID]string
 	ContactsByPerson   map[meeting.PersonID]roster.Contact
 	OfficialRows       []officialdocs.Row
 	// FirstPage is the letterhead of every document.

@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -47,6 +48,17 @@ func TestAdmissionCodeIsShown(t *testing.T) {
 		synctest.Wait()
 		if !b.ShowsText(deskui.FormatPIN("480263917")) {
 			t.Error("the code is not shown")
+		}
+	})
+}
+
+func TestGuestsCredentialsAreLeftToTheHomeRoom(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.Fake.HomeRooms = map[roster.PersonID]string{"ha": "Phòng A"}
+		b.UI.openPerson("ha")
+		synctest.Wait()
+		if b.ShowsText(i18n.T("desk.admit")) || b.ShowsText(i18n.T("desk.new_pin")) || !b.ShowsText(i18n.T("desk.ask_home_room", "Phòng A")) {
+			t.Error("the page offers what only the home room may do")
 		}
 	})
 }

@@ -38,6 +38,8 @@ type Pages struct {
 	// details are loaded.
 	contactsByPerson map[meeting.PersonID]roster.Contact
 	contactsVersion  int // changes whenever contactsByPerson does
+	// homeRooms names the home room of each guest from another room. It is loaded with the contact details.
+	homeRooms map[meeting.PersonID]string
 	// serverHasOneRoom is set if there are no other rooms from which to suggest people.
 	serverHasOneRoom bool
 }

@@ -33,6 +33,7 @@ func (rp *Pages) fetchContacts(done func(error)) {
 		if err == nil {
 			rp.contactsByPerson = map[meeting.PersonID]roster.Contact{} // non-nil even if nobody has contact details
 			maps.Copy(rp.contactsByPerson, found.Contacts)
+			rp.homeRooms = found.HomeRooms
 			rp.contactsVersion++
 		}
 		done(err)

@@ -45,7 +45,7 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 	rp.fetchContacts(func(error) {})
 	rp.pushPanel(func() (any, bool) {
 		p, ok := rp.roster().Person(id)
-		return []any{p, rp.contactsByPerson[id], rp.roster().Locked[id]}, ok
+		return []any{p, rp.contactsByPerson[id], rp.roster().Locked[id], rp.homeRooms[id]}, ok
 	}, func() fyne.CanvasObject {
 		p, _ := rp.roster().Person(id)
 		contact, locked := rp.contactsByPerson[id], rp.roster().Locked[id]
@@ -66,6 +66,10 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 
 // signInActions lists the remedies for a person who cannot sign in, or has lost a device.
 func (rp *Pages) signInActions(p device.PersonRow, onResult func(then func()) func(error)) fyne.CanvasObject {
+	if home := rp.homeRooms[p.ID]; home != "" {
+		return widget.NewText(i18n.T("desk.ask_home_room", home), widget.StyleBody)
+	}
+
 	row := func(icon icons.Name, key, help string, run func()) fyne.CanvasObject {
 		return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: i18n.T(key), Subtitle: help}, run)
 	}

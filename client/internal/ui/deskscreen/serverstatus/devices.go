@@ -203,13 +203,16 @@ func (s *deviceList) deviceDetailsText(d protocol.DeviceState) string {
 }
 
 // deviceButtons returns the buttons that sign a device out and report it as lost, each with an explanation. It returns
-// neither button for the device that the user is using.
+// neither button for the device that the user is using, or for that of a guest from another room.
 func (s *deviceList) deviceButtons(d protocol.DeviceState, name string) []fyne.CanvasObject {
 	if d.Current {
 		return []fyne.CanvasObject{widget.NewText(i18n.T("lost.here"), widget.StyleSecondary)}
 	}
 	if d.Wipe == protocol.WipeModeAll {
 		return nil
+	}
+	if d.HomeRoom != "" {
+		return []fyne.CanvasObject{widget.NewText(i18n.T("desk.ask_home_room", d.HomeRoom), widget.StyleSecondary)}
 	}
 	h, title := s.host, deviceName(d)
 	var out []fyne.CanvasObject
