@@ -46,7 +46,7 @@ apply() {
 }
 
 copy fyne.io/fyne/v2 fyne .
-apply fyne frames minsize shutdown bitmaps fonts markdown http regexp lang textcache time textures webgl mirror x11-device marker touch uploads drawframe textpixels
+apply fyne frames minsize shutdown bitmaps fonts markdown http regexp lang textcache time textures webgl mirror x11-device marker touch uploads drawframe textpixels taps
 mkdir "$work/fyne/internal/textcache"
 cp $patches/fyne/textcache/textcache.go "$work/fyne/internal/textcache/"
 cp $patches/fyne/lang/lang.go "$work/fyne/lang/lang_wasm.go"
@@ -58,7 +58,7 @@ copy github.com/fyne-io/glfw-js glfw-js .
 apply glfw-js http
 
 copy github.com/go-gl/glfw/v3.3/glfw glfw .
-apply glfw input-method
+apply glfw input-method press-age
 # Go's build cache does not see changes to C files in subfolders.
 printf 'package glfw\n\n// Patched: %s.\n' "$(checksum $patches/glfw/*.patch)" >"$work/glfw/patched.go"
 
