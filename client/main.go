@@ -27,6 +27,7 @@ import (
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/taps"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
@@ -115,6 +116,7 @@ func run(settings settings) {
 	window := a.NewWindow("phonghop")
 	window.Resize(settings.initialWindowSize(a.Preferences()))
 	window.SetMaster()
+	taps.Watch(window.Canvas())
 	var ui shellMessages
 	files := filepicker.FileDialogs{Window: window, Messages: &ui, PDFEngine: pdfEngine}
 	defer osfile.RemovePrintFiles()

@@ -49,8 +49,7 @@ type Page struct {
 	// openingItem is the item that was current when the page last came to the top.
 	openingItem meeting.ItemID
 	// showsItem is true while the selected item replaces the list in a narrow window.
-	showsItem   bool
-	checkedInAt time.Time
+	showsItem bool
 	// followButton is the button that withFollowButton added in the last Draw, or nil.
 	followButton *widget.Button
 }

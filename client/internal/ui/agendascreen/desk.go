@@ -171,7 +171,7 @@ func (v *Page) deskActions(step pane.Step) (out []fyne.CanvasObject) {
 			if now := v.deskStep(); now.Label == step.Label && now.Run != nil {
 				now.Run()
 			}
-		}).IgnoringSecondTap())
+		}))
 	}
 	return out
 }

@@ -2,7 +2,6 @@ package agendascreen
 
 import (
 	"slices"
-	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -88,7 +87,6 @@ func (v *Page) menu() (out []widget.MenuItem) {
 }
 
 func (v *Page) checkIn(meetingID string) {
-	v.checkedInAt = time.Now()
 	if c := v.Shell.Window.Canvas(); v.followButton != nil && c.Focused() != nil {
 		c.Focus(v.followButton) // the focus stays with its label, which moves to the header
 	}
@@ -100,7 +98,7 @@ func (v *Page) buildActions() (buttons []fyne.CanvasObject, menu []widget.MenuIt
 	menu = v.menu()
 	take := func(s step, kind widget.ButtonKind) {
 		if at := slices.IndexFunc(menu, func(i widget.MenuItem) bool { return i.Label == i18n.T(string(s)) }); at >= 0 {
-			buttons = append(buttons, v.actionButton(menu[at], kind))
+			buttons = append(buttons, widget.NewButton(menu[at].Label, kind, menu[at].Run))
 			menu = slices.Delete(menu, at, at+1)
 		}
 	}
@@ -116,7 +114,7 @@ func (v *Page) buildActions() (buttons []fyne.CanvasObject, menu []widget.MenuIt
 	}
 	if speak := v.floorControls.Action(); speak.Run != nil {
 		if len(buttons) < v.maxButtons() {
-			buttons = append(buttons, v.actionButton(speak, widget.ButtonTinted).WithIcon(speak.Icon))
+			buttons = append(buttons, widget.NewButton(speak.Label, widget.ButtonTinted, speak.Run).WithIcon(speak.Icon))
 		} else {
 			menu = slices.Insert(menu, 0, speak)
 		}
@@ -137,15 +135,6 @@ func (v *Page) maxButtons() int {
 		return 3
 	}
 	return 2
-}
-
-// actionButton returns a button that ignores the second tap of a double tap on the check-in, whose place it may take.
-func (v *Page) actionButton(action widget.MenuItem, kind widget.ButtonKind) *widget.Button {
-	return widget.NewButton(action.Label, kind, func() {
-		if time.Since(v.checkedInAt) >= widget.DoubleTapGuardDelay {
-			action.Run()
-		}
-	})
 }
 
 // Widths at 100 % scale.

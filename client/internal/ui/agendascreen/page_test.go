@@ -54,15 +54,21 @@ func TestDoubleTapOnCheckInDoesNotTakeTheNextStep(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	page := s.TopView().(*Page)
-	s.Tap(i18n.T(string(stepCheckIn)))
-	page.checkedInAt = page.checkedInAt.Add(time.Hour) // the test may run slowly
+	screen := uitest.NewTouchscreen(s.Window.Canvas())
+	at := screen.CentreOfText(i18n.T(string(stepCheckIn)))
+	made := time.Now()
+
+	screen.Handle(at, made)
 	f.MeetingView.CheckIn.Presence = attendance.Present
 	s.Update()
-	if s.Tap(i18n.T(string(stepFollow))); s.TopView() != page {
+	screen.Draw()
+	screen.Handle(at, made)
+	if s.TopView() != page {
 		t.Fatal("the second tap left the page")
 	}
-	page.checkedInAt = time.Time{}
-	if s.Tap(i18n.T(string(stepFollow))); s.TopView() == page {
+
+	screen.Handle(screen.CentreOfText(i18n.T(string(stepFollow))), made.Add(time.Hour))
+	if s.TopView() == page {
 		t.Error("a later tap did nothing")
 	}
 }

@@ -20,7 +20,7 @@ func (a *Area) OpenInvitationReply(meetingID string) {
 	column := widget.Column(theme.Gap, widget.NewText(i18n.T("rsvp.title"), widget.StyleHeading), widget.NewText(m.Title, widget.StyleBody),
 		widget.NewText(i18n.Join("\n", scheduleText(m), invitationHelp(m)), widget.StyleSecondary))
 	dialog := widget.NewDialog(widget.NewScroll(widget.WithPadding(4, 4, column)), 680)
-	buttons := a.buildReplyButtons(meetingID, m.Invitation, func() { widget.IgnoreSecondTap(); dialog.Hide() })
+	buttons := a.buildReplyButtons(meetingID, m.Invitation, dialog.Hide)
 	if a.Shell.IsCompact() {
 		column.Add(widget.Column(8, buttons...))
 	} else {
@@ -39,9 +39,9 @@ func (a *Area) buildReplyButtons(meetingID string, invitation agenda.InvitationS
 			} else {
 				a.openAbsenceForm(meetingID, reply)
 			}
-		}).IgnoringSecondTap()
+		})
 	}
-	out := []fyne.CanvasObject{widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, closeDialog).IgnoringSecondTap(),
+	out := []fyne.CanvasObject{widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, closeDialog),
 		button(meeting.Absent, widget.ButtonTinted)}
 	if !invitation.MustAttendInPerson {
 		out = append(out, button(meeting.SendsSubstitute, widget.ButtonTinted))

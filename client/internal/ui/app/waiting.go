@@ -3,7 +3,6 @@ package app
 import (
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/waitingbar"
 )
 
@@ -23,7 +22,6 @@ func (a *App) Footer() (model any, build func() fyne.CanvasObject) {
 	}
 	return []any{w.Meeting, entries}, func() fyne.CanvasObject {
 		return waitingbar.New(entries, func() {
-			widget.IgnoreSecondTap()
 			a.OpenChairConsole(w.Meeting)
 		})
 	}

@@ -101,7 +101,7 @@ func (s *Screen) reportsButton() *widget.Button {
 	if s.view.Phase != meeting.Closed || s.view.CancellationReason != "" || s.shell.Options.SaveFile == nil {
 		return nil
 	}
-	return widget.NewButton(i18n.T("reports.title"), widget.ButtonFilled, func() { s.links.OpenReports(s.meetingID) }).IgnoringSecondTap()
+	return widget.NewButton(i18n.T("reports.title"), widget.ButtonFilled, func() { s.links.OpenReports(s.meetingID) })
 }
 
 // Frame implements readerscreen.Console.
@@ -133,7 +133,7 @@ func (s *Screen) hasSidePanel() bool {
 }
 
 func (s *Screen) showSheet(content fyne.CanvasObject) {
-	s.sheet = widget.NewSheet(widget.Column(8, content, widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, s.hideSheet).IgnoringSecondTap()))
+	s.sheet = widget.NewSheet(widget.Column(8, content, widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, s.hideSheet)))
 	s.sheet.ShowOn(s.shell.Window.Canvas())
 }
 

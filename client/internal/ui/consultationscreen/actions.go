@@ -70,7 +70,7 @@ func (v *page) draftButtons() []fyne.CanvasObject {
 				return
 			}
 			v.Edit(v.id)
-		}).WithIcon(icons.Undo2).IgnoringSecondTap()}
+		}).WithIcon(icons.Undo2)}
 	}
 	return nil
 }

@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/taps"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
@@ -99,7 +100,7 @@ func newFileTable() *table.Table {
 // openFolder reads a folder's contents in the background. Until the read finishes, the previous folder stays on screen
 // and taps on its entries are ignored.
 func (x *fileBrowserPage) openFolder(folder string) {
-	widget.IgnoreSecondTap()
+	taps.ExpectChange()
 	x.loading, x.loadFailed = true, false
 	x.latestFolderRequestNumber++
 	seq := x.latestFolderRequestNumber

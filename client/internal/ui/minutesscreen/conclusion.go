@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/taps"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -150,11 +151,7 @@ func (v *conclusionPage) buttons() []fyne.CanvasObject {
 		if len(out) == 0 {
 			kind = widget.ButtonFilled
 		}
-		button := widget.NewButton(i18n.T(key), kind, do).WithIcon(icon)
-		if key == "conclusion.mend" || key == "conclusion.approve" || key == "common.done" { // they take the place of the previous step's button
-			button.IgnoringSecondTap()
-		}
-		out = append(out, button)
+		out = append(out, widget.NewButton(i18n.T(key), kind, do).WithIcon(icon))
 	}
 	number := v.conclusionView.Item.Conclusion.Revision
 	if !v.conclusionView.Item.Conclusion.ApprovedAt.IsZero() {
@@ -162,7 +159,7 @@ func (v *conclusionPage) buttons() []fyne.CanvasObject {
 	}
 	if v.conclusionView.CanApprove {
 		add("conclusion.approve", icons.Check, func() {
-			if time.Since(v.revisedAt) < widget.DoubleTapGuardDelay {
+			if taps.Made().Sub(v.revisedAt) < widget.DoubleTapGuardDelay {
 				return // the tap was meant for the previous text
 			}
 			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.ApproveConclusion{Item: v.item, Number: number}))

@@ -60,7 +60,7 @@ func (r *Page) writingButtons(l toolbarLayout) []fyne.CanvasObject {
 	pen := r.annotator
 	buttons := pen.toolButtons(pen.toolbarTools(l.toolCount)...)
 	if l.hasUndo {
-		undo := widget.NewIconButton(icons.Undo2, i18n.T("ink.undo"), pen.undo)
+		undo := widget.NewIconButton(icons.Undo2, i18n.T("ink.undo"), pen.undo).Repeating()
 		undo.SetEnabled(pen.inkState.CanUndo)
 		buttons = append(buttons, undo)
 	}
@@ -124,7 +124,8 @@ func (r *Page) setFit(mode pageview.FitMode) {
 // buildPageTurnButtons builds the previous and next buttons, optionally with the page number between them.
 func (r *Page) buildPageTurnButtons(withNumber bool) fyne.CanvasObject {
 	t := pageTurnButtons{previous: widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), func() { r.turnPages(-1) }), next: widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { r.turnPages(1) })}
-	t.previous, t.next = t.previous.WithoutLabel(), t.next.WithoutLabel()
+	t.previous.WithoutLabel().Repeating()
+	t.next.WithoutLabel().Repeating()
 	row := []fyne.CanvasObject{t.previous, t.next}
 	if withNumber && r.readerView.PageCount > 0 {
 		t.pageNumberButton = widget.NewButton("", widget.ButtonPlain, func() { r.pages.toggle(thumbnailsTab) })

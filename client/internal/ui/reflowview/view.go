@@ -237,9 +237,9 @@ func (v *View) retryButton() fyne.CanvasObject {
 
 // textSizeButtons returns the buttons that decrease and increase the font size.
 func (v *View) textSizeButtons() []fyne.CanvasObject {
-	smaller := widget.NewIconButton(icons.ZoomOut, "", func() { v.ChangeTextSize(-1) })
+	smaller := widget.NewIconButton(icons.ZoomOut, "", func() { v.ChangeTextSize(-1) }).Repeating()
 	smaller.SetEnabled(v.textScaleIndex > 0)
-	larger := widget.NewIconButton(icons.ZoomIn, "", func() { v.ChangeTextSize(1) })
+	larger := widget.NewIconButton(icons.ZoomIn, "", func() { v.ChangeTextSize(1) }).Repeating()
 	larger.SetEnabled(v.textScaleIndex < len(reflowTextScales)-1)
 	return []fyne.CanvasObject{smaller, larger}
 }

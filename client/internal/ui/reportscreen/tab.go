@@ -318,7 +318,7 @@ func (p *editorPage) Model() any {
 func (p *editorPage) Draw() fyne.CanvasObject {
 	h := widget.PageHeader{Title: p.Title()}
 	if p.step.Run != nil {
-		h.Actions = []fyne.CanvasObject{widget.NewButton(p.step.Label, widget.ButtonFilled, p.step.Run).IgnoringSecondTap()}
+		h.Actions = []fyne.CanvasObject{widget.NewButton(p.step.Label, widget.ButtonFilled, p.step.Run)}
 	}
 	return p.Shell.ActionPage(h, p.Object())
 }

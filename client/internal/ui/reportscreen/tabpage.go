@@ -110,7 +110,7 @@ func (t *tab) buildFile() fyne.CanvasObject {
 	area, _ := doc.pages.DrawParts(false)
 	page, count := doc.pages.PageView().Page(), doc.pages.PageView().Pages()
 	turn := func(icon icons.Name, labelKey string, to int) fyne.CanvasObject {
-		b := widget.NewIconButton(icon, i18n.T(labelKey), func() { doc.pages.ShowPage(to) }).WithoutLabel()
+		b := widget.NewIconButton(icon, i18n.T(labelKey), func() { doc.pages.ShowPage(to) }).WithoutLabel().Repeating()
 		b.SetEnabled(to >= 1 && to <= count)
 		return b
 	}

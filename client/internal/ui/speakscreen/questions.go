@@ -98,9 +98,9 @@ func (v *questionsPage) refusedPanel(q speakers.QuestionRow) fyne.CanvasObject {
 				discard()
 			}
 			v.Shell.ShowCommandResult(err)
-		}).IgnoringSecondTap())
+		}))
 	}
-	buttons.Add(widget.NewButton(i18n.T("question.discard"), widget.ButtonPlain, discard).IgnoringSecondTap())
+	buttons.Add(widget.NewButton(i18n.T("question.discard"), widget.ButtonPlain, discard))
 	status := widget.NewText(i18n.T("question.refused", q.Asker.Name, q.Addressee.Name), widget.StyleSecondary.Colored(theme.NegativeColor))
 	return widget.NewPanel(widget.Column(8, status, widget.NewText(q.Text, widget.StyleBody), buttons))
 }

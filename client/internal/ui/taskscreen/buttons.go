@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/taps"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/task"
@@ -160,7 +161,7 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 
 // showCommandResult shows a confirmation or the refusal.
 func (v *taskPage) showCommandResult(err error) {
-	widget.IgnoreSecondTap() // the next decision takes the place of this one
+	taps.ExpectChange() // the next decision takes the place of this one
 	v.Shell.ShowCommandResult(err)
 	if err == nil {
 		v.Shell.ShowSent(v.data.Status, "task.sent")

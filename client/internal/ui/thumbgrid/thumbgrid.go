@@ -282,6 +282,9 @@ func (t *thumbnailCell) updateAppearance(current bool) {
 
 func (t *thumbnailCell) Tapped(*fyne.PointEvent) { t.grid.goToPage(t.page) }
 
+// TapMeaning implements taps.Meaningful.
+func (t *thumbnailCell) TapMeaning() any { return t.page }
+
 // Dragged implements fyne.Draggable, so that touch and mouse can scroll the grid on every platform.
 func (t *thumbnailCell) Dragged(e *fyne.DragEvent) { t.grid.scrollByDrag(e.Dragged.DY) }
 

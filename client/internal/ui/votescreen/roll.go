@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/taps"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen/ballotsheet"
@@ -106,7 +107,7 @@ func (c *ChairPanel) presenceToggle(vote votes.VoteRow, voter votes.VoterRow) fu
 	}
 	mark := func(as attendance.Presence) func() {
 		return func() {
-			widget.IgnoreSecondTap() // it would record the opposite
+			taps.ExpectChange() // it would record the opposite
 			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.RecordPresence{People: []meeting.PersonID{voter.ID}, As: as, Sitting: c.view.Sitting}))
 		}
 	}

@@ -45,7 +45,6 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 		}
 		answers = append(answers, ballotbutton.New(resultview.Appearance(choice.Side), translatePhrase(choice.Label), "", func() {
 			if vote.Mode == poll.NamesShownLive && len(vote.NotYetVoted) > 1 {
-				widget.IgnoreSecondTap() // it would select a name below the page
 				send()
 				return
 			}

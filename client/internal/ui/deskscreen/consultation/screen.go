@@ -154,7 +154,7 @@ func (s *Screen) addActions(h *widget.PageHeader, uploads []admin.Upload) {
 	submit := widget.NewButton(i18n.T("consultation.submit"), widget.ButtonFilled, func() { s.send(meeting.SubmitConsultation{}) })
 	// The submission freezes the documents.
 	submit.SetEnabled(!slices.ContainsFunc(uploads, func(u admin.Upload) bool { return u.Stage != admin.UploadDone }))
-	h.Actions = append(h.Actions, submit.WithIcon(icons.Send).IgnoringSecondTap())
+	h.Actions = append(h.Actions, submit.WithIcon(icons.Send))
 	h.Menu = append(h.Menu, widget.MenuItem{Icon: icons.Trash2, Label: i18n.T("consultation.discard"), Run: s.openDiscardForm})
 }
 

@@ -61,8 +61,6 @@ func NewSession(f *Fake) *meetingedit.Session {
 func (s Suite[U]) ShowInWindow(t *testing.T, f *Fake, o theme.Options, size fyne.Size) Harness[U] {
 	t.Helper()
 	uitest.App(o)
-	// Every synctest bubble starts at the same time, so the previous test's last tap could begin a double tap.
-	(&widget.Pressable{}).Tapped(&fyne.PointEvent{AbsolutePosition: fyne.NewPos(-1000, -1000)})
 	ui, host := s(f)
 	host.Now = func() time.Time { return SampleMeetingStartTime.AddDate(0, 0, 1) }
 	t.Cleanup(host.Close)

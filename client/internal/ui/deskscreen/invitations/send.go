@@ -67,7 +67,7 @@ func (inv *Pages) confirmSending() {
 	}
 	dialog := widget.NewDialog(widget.NewScroll(column), 640)
 	button := func(key string, kind widget.ButtonKind, run func()) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), kind, func() { dialog.Hide(); run() }).IgnoringSecondTap()
+		return widget.NewButton(i18n.T(key), kind, func() { dialog.Hide(); run() })
 	}
 	send := func() {
 		if inv.publish() && mails {

@@ -120,10 +120,10 @@ func (r *undoHistory) buttonsModel() any { return []any{len(r.undoStack) > 0, le
 // buttons returns the undo and redo buttons that currently apply.
 func (r *undoHistory) buttons() (out []fyne.CanvasObject) {
 	if len(r.undoStack) > 0 {
-		out = append(out, widget.NewIconButton(icons.Undo2, i18n.T("common.undo"), r.undo).WithLabelBeside())
+		out = append(out, widget.NewIconButton(icons.Undo2, i18n.T("common.undo"), r.undo).WithLabelBeside().Repeating())
 	}
 	if len(r.redoStack) > 0 {
-		out = append(out, widget.NewIconButton(icons.Redo2, i18n.T("common.redo"), r.redo).WithLabelBeside())
+		out = append(out, widget.NewIconButton(icons.Redo2, i18n.T("common.redo"), r.redo).WithLabelBeside().Repeating())
 	}
 	return out
 }

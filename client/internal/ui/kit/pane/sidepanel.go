@@ -1,8 +1,6 @@
 package pane
 
 import (
-	"time"
-
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
@@ -13,7 +11,6 @@ import (
 
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 )
 
 // Widths at 100 % scale. In less than minWidthForPanel, a panel gets the whole width.
@@ -46,11 +43,10 @@ type Covered struct {
 	fynewidget.BaseWidget
 	page     *fyne.Container
 	onTapped func()
-	shownAt  time.Time
 }
 
 func newCovered(onTapped func()) *Covered {
-	c := &Covered{page: container.NewWithoutLayout(), onTapped: onTapped, shownAt: time.Now()}
+	c := &Covered{page: container.NewWithoutLayout(), onTapped: onTapped}
 	c.ExtendBaseWidget(c)
 	return c
 }
@@ -128,10 +124,10 @@ type pointerBlocker struct {
 	covered *Covered
 }
 
-// Tapped ignores taps on the panel, and the second tap of a double tap on the control that opened it.
+// Tapped ignores taps on the panel.
 func (b *pointerBlocker) Tapped(e *fyne.PointEvent) {
 	x, width := panelSpan(b.Size().Width)
-	if (e.Position.X < x || e.Position.X > x+width) && time.Since(b.covered.shownAt) >= widget.DoubleTapGuardDelay {
+	if e.Position.X < x || e.Position.X > x+width {
 		render.CallIfSet(b.covered.onTapped)
 	}
 }

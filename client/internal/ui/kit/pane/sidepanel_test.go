@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/uitest"
 )
 
 func TestSidePanelKeepsInputFromThePageBelow(t *testing.T) {
@@ -30,7 +31,6 @@ func TestSidePanelKeepsInputFromThePageBelow(t *testing.T) {
 			t.Errorf("move %d focuses %T outside the panel", i, c.Focused())
 		}
 	}
-	s.covered.shownAt = time.Time{}
 	if test.TapCanvas(c, fyne.NewPos(1100, 700)); s.Depth() != 1 {
 		t.Error("a tap on the panel closes it")
 	}
@@ -39,9 +39,13 @@ func TestSidePanelKeepsInputFromThePageBelow(t *testing.T) {
 	}
 	inPanel.OnTapped = func() { s.Back() }
 	s.Push(Page{Object: inPanel})
-	tap := &fyne.PointEvent{AbsolutePosition: fyne.NewPos(1100, 780)}
-	start := time.Now()
-	if inPanel.Tapped(tap); time.Since(start) < widget.DoubleTapGuardDelay/2 {
-		below.Tapped(tap) // the second tap of a double tap
+	screen := uitest.NewTouchscreen(c)
+	at := screen.CentreOfText("panel")
+	made := time.Now()
+	screen.Handle(at, made)
+	screen.Draw()
+	screen.Handle(at, made) // the second half of a double tap
+	if s.Depth() != 0 {
+		t.Error("the panel's button got no tap")
 	}
 }

@@ -219,9 +219,6 @@ func (s *Stack) arrange() {
 	for s.pages[full].IsPanel {
 		full--
 	}
-	if _, width := panelSpan(s.container.Size().Width); width < s.container.Size().Width && s.top().IsPanel != (s.covered != nil) {
-		widget.IgnoreSecondTap() // a panel's buttons lie over those of the page
-	}
 	if s.covered != nil {
 		s.covered.page.Objects = nil // Fyne keeps its renderer for a while
 	}

@@ -10,6 +10,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/taps"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
@@ -51,8 +52,9 @@ func (t *Table) press(row, column int, modifier fyne.KeyModifier) {
 		t.toggleRow(t.cursorRow, modifier&fyne.KeyModifierShift != 0)
 		return
 	}
-	isSecond := t.lastPress.id == id && time.Since(t.lastPress.at) < doubleClickDelay
-	t.lastPress.id, t.lastPress.at = id, time.Now()
+	isSecond := t.lastPress.id == id && taps.Made().Sub(t.lastPress.at) < doubleClickDelay
+	t.lastPress.id = id
+	t.lastPress.at = taps.Made()
 	if isSecond && t.OnDoubleClick != nil && !t.cell(t.cursorRow, t.cursorColumn).hasAction() {
 		t.OnDoubleClick(id)
 		return

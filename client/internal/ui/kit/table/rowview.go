@@ -65,6 +65,9 @@ func (v *rowView) update(g *geometry, row int) {
 // Selected reports whether the row is selected.
 func (v *rowView) Selected() bool { return v.state.selected }
 
+// TapMeaning implements taps.Meaningful. A click that selects the row does not change it, so a double click opens it.
+func (v *rowView) TapMeaning() any { return v.id }
+
 // cellAt returns the index into cells of the cell at p, or -1.
 func (v *rowView) cellAt(p fyne.Position) int {
 	for i, c := range v.cells {
@@ -80,9 +83,7 @@ func (v *rowView) Tapped(e *fyne.PointEvent) {
 	render.NoteInput()
 	widget.HideTooltip()
 	t, modifier, column := v.table, v.modifier, 0
-	if v.modifier = 0; widget.IsStrayTap(e, t, doubleClickDelay) {
-		return
-	}
+	v.modifier = 0
 	if i := v.cellAt(e.Position); i >= 0 {
 		column = v.cells[i].column
 	} else if e.Position.X < v.geometry.checkWidth {

@@ -13,6 +13,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/taps"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -179,13 +180,21 @@ func TestDoubleClickThatOpensATableDoesNotPressIt(t *testing.T) {
 		f := newFixture(t, theme.Options{Mouse: true}, fyne.NewSize(1000, 600), 5)
 		pressed := 0
 		f.OnActivated = func(string) { pressed++ }
-		click := &fyne.PointEvent{AbsolutePosition: fyne.NewPos(120, 90), Position: fyne.NewPos(100, 10)}
-		widget.NewButton("Mở", widget.ButtonTinted, func() {}).Tapped(click)
-		if f.views["2"].Tapped(click); pressed != 0 {
+		w := test.NewTempWindow(t, nil)
+		w.SetContent(widget.NewButton("Mở", widget.ButtonTinted, func() { w.SetContent(f.Table) }))
+		w.Resize(fyne.NewSize(1000, 600))
+		screen := uitest.NewTouchscreen(w.Canvas())
+		at := fyne.NewPos(120, 90)
+
+		screen.Tap(at)
+		screen.Tap(at)
+		if pressed != 0 {
 			t.Error("the second half of the double click pressed a row")
 		}
-		time.Sleep(doubleClickDelay)
-		if f.views["2"].Tapped(click); pressed != 1 {
+
+		time.Sleep(taps.DoubleTapInterval)
+		screen.Tap(at)
+		if pressed != 1 {
 			t.Error("a later click is ignored")
 		}
 	})

@@ -38,7 +38,6 @@ func NewBanner(kind BannerKind, text, actionLabel string, onAction func()) *Bann
 	b := &Banner{kind: kind, text: NewText(text, StyleBody)}
 	if actionLabel != "" {
 		b.action = NewButton(actionLabel, ButtonTinted, onAction)
-		b.action.ignoresSecondTap = true
 		if kind == BannerReturnToPresenter {
 			b.action.SetKind(ButtonFilled)
 			b.action.SetIcon(icons.CornerUpLeft)

@@ -1,14 +1,13 @@
 package widget
 
 import (
-	"cmp"
 	"time"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/taps"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -33,8 +32,7 @@ const (
 
 const buttonRadius = 10
 
-// DoubleTapGuardDelay is how long a guarded button ignores presses after its label changes. This stops the second tap
-// of a double tap from triggering the button's new action.
+// DoubleTapGuardDelay is the dead time of a guarded button: how long it ignores presses once a new label has been drawn.
 const DoubleTapGuardDelay = time.Second
 
 // Button is a button with a label and an optional leading icon. Long labels wrap.
@@ -43,13 +41,15 @@ type Button struct {
 	// OnTapped is called on a press, unless the button is disabled or its double-tap protection is active.
 	OnTapped func()
 
-	label              string
-	icon               icons.Name
-	kind               ButtonKind
-	height             float32
-	hasDoubleTapGuard  bool
-	ignorePressesUntil time.Time
-	labelText          *Text
+	label             string
+	icon              icons.Name
+	kind              ButtonKind
+	height            float32
+	hasDoubleTapGuard bool
+	// changedAt is when the label was first drawn or, until then, when it was set.
+	changedAt     time.Time
+	awaitsDrawing bool
+	labelText     *Text
 }
 
 // NewButton creates a button that is theme.ControlSize high.
@@ -75,17 +75,28 @@ func (b *Button) WithHeight(height float32) *Button {
 	return b
 }
 
-// WithDoubleTapGuard makes the button ignore presses for DoubleTapGuardDelay after each label change, and returns it.
+// WithDoubleTapGuard is for a button whose action changes it, possibly only when the server answers. The button ignores the
+// second half of every double tap, and presses made within DoubleTapGuardDelay of a change of its label.
 func (b *Button) WithDoubleTapGuard() *Button {
 	b.hasDoubleTapGuard = true
 	return b
 }
 
-// IgnoringSecondTap makes the button ignore the second tap of a double tap, and returns it. Use it for a button that the
-// first tap may bring under the finger.
-func (b *Button) IgnoringSecondTap() *Button {
-	b.ignoresSecondTap = true
+// Repeating is for a stepper or page turn whose action rebuilds it. The new button takes the next tap at once.
+func (b *Button) Repeating() *Button {
+	b.repeats = true
 	return b
+}
+
+// TapMeaning implements taps.Meaningful.
+func (b *Button) TapMeaning() any { return [2]string{b.label, string(b.icon)} }
+
+// Drawn implements taps.DrawObserver.
+func (b *Button) Drawn(at time.Time) {
+	if b.awaitsDrawing {
+		b.changedAt = at
+		b.awaitsDrawing = false
+	}
 }
 
 // SetLabel changes the label. If the button has double-tap protection, it then ignores presses briefly.
@@ -93,10 +104,9 @@ func (b *Button) SetLabel(label string) {
 	if b.label == label {
 		return
 	}
-	b.label, b.ignorePressesUntil = label, time.Now() // a finger that is already down meant the old label
-	if b.hasDoubleTapGuard {
-		b.ignorePressesUntil = b.ignorePressesUntil.Add(DoubleTapGuardDelay)
-	}
+	b.label = label
+	b.changedAt = time.Now()
+	b.awaitsDrawing = true
 	b.Refresh()
 }
 
@@ -126,10 +136,11 @@ func (b *Button) Label() string { return b.label }
 func (b *Button) Icon() icons.Name { return b.icon }
 
 func (b *Button) tapped() {
-	if b.OnTapped == nil || cmp.Or(mainthread.TapStart(), time.Now()).Before(b.ignorePressesUntil) {
+	isTooEarly := taps.IsSecond() || taps.Made().Sub(b.changedAt) < DoubleTapGuardDelay
+	if b.hasDoubleTapGuard && isTooEarly {
 		return
 	}
-	b.OnTapped()
+	render.CallIfSet(b.OnTapped)
 }
 
 func (b *Button) style() Style {

@@ -246,6 +246,15 @@ func (c *Card) chips() []fyne.CanvasObject {
 // HeightFor implements Wrapping.
 func (c *Card) HeightFor(width float32) float32 { return c.measure(width).height }
 
+// TapMeaning implements taps.Meaningful. The subtitle and the chips are left out, because they follow live data.
+func (c *Card) TapMeaning() any {
+	type meaning struct {
+		title    string
+		selected bool
+	}
+	return meaning{c.data.Title, c.data.Selected}
+}
+
 // CreateRenderer implements fyne.Widget.
 func (c *Card) CreateRenderer() fyne.WidgetRenderer {
 	background, ring := c.background, render.NewRect()

@@ -176,10 +176,9 @@ func (s *Dialog) dismiss() {
 }
 
 // Tapped implements fyne.Tappable. A tap outside the panel dismisses the dialog; a tap on the panel does nothing.
-// Neither does the second tap of a double tap on the control that opened the dialog.
 func (s *Dialog) Tapped(e *fyne.PointEvent) {
 	x, y, w, h := s.panelBounds(s.Size())
-	if noteTap(e) && s.corner == nil || e.Position.X >= x && e.Position.X < x+w && e.Position.Y >= y && e.Position.Y < y+h {
+	if e.Position.X >= x && e.Position.X < x+w && e.Position.Y >= y && e.Position.Y < y+h {
 		return
 	}
 	if s.OnTappedOutside != nil {

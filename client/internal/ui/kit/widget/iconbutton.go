@@ -37,6 +37,22 @@ func NewIconButton(icon icons.Name, label string, onTapped func()) *IconButton {
 	return b
 }
 
+// Repeating is like Button.Repeating.
+func (b *IconButton) Repeating() *IconButton {
+	b.repeats = true
+	return b
+}
+
+// TapMeaning implements taps.Meaningful.
+func (b *IconButton) TapMeaning() any {
+	type meaning struct {
+		icon     icons.Name
+		name     string
+		selected bool
+	}
+	return meaning{b.icon, b.Name(), b.selected}
+}
+
 // WithLabelBeside puts the label beside the icon and returns the button.
 func (b *IconButton) WithLabelBeside() *IconButton {
 	b.labelBesideIcon = true

@@ -58,7 +58,7 @@ func ShowMenuBelow(c fyne.Canvas, top []fyne.CanvasObject, items ...MenuItem) *D
 		rows.Add(sheet.newMenuRow(item))
 		rows.Add(Divider())
 	}
-	rows.Add(NewButton(i18n.T("common.close"), ButtonPlain, sheet.Hide).IgnoringSecondTap())
+	rows.Add(NewButton(i18n.T("common.close"), ButtonPlain, sheet.Hide))
 	sheet.ShowOn(c)
 	return sheet
 }

@@ -64,23 +64,6 @@ func TestNoticeLeavesEveryControlReachable(t *testing.T) {
 	}
 }
 
-func TestDoubleClickDoesNotUndoItself(t *testing.T) {
-	uitest.App(theme.Options{})
-	synctest.Test(t, func(t *testing.T) {
-		undone, click := false, &fyne.PointEvent{AbsolutePosition: fyne.NewPos(300, 500)}
-		undo := widget.NewBanner(widget.BannerSuccess, "Đã xóa", "Hủy thao tác", func() { undone = true }).Parts()[0].(*widget.Button)
-		widget.NewButton("Xóa", widget.ButtonTinted, nil).Tapped(click)
-		time.Sleep(300 * time.Millisecond)
-		if undo.Tapped(click); undone {
-			t.Error("the second click undid the first")
-		}
-		time.Sleep(widget.DoubleTapGuardDelay)
-		if undo.Tapped(click); !undone {
-			t.Error("a later click does not undo")
-		}
-	})
-}
-
 func TestDoubleClickLeavesItsMenuOpen(t *testing.T) {
 	uitest.App(theme.Options{})
 	for _, at := range []fyne.Position{{X: 350, Y: 20}, {X: 40, Y: 780}} { // the backdrop, and the button that closes
@@ -89,12 +72,15 @@ func TestDoubleClickLeavesItsMenuOpen(t *testing.T) {
 			c := w.Canvas()
 			w.SetContent(widget.NewButton("Khác", widget.ButtonPlain, func() { widget.ShowMenu(c, widget.MenuItem{Label: "In"}) }))
 			w.Resize(fyne.NewSize(384, 820))
-			test.TapCanvas(c, at)
-			if test.TapCanvas(c, at); c.Overlays().Top() == nil {
+			screen := uitest.NewTouchscreen(c)
+			screen.Tap(at)
+			screen.Tap(at)
+			if c.Overlays().Top() == nil {
 				t.Errorf("the second click at %v closed the menu", at)
 			}
 			time.Sleep(widget.DoubleTapGuardDelay)
-			if test.TapCanvas(c, at); c.Overlays().Top() != nil {
+			screen.Tap(at)
+			if c.Overlays().Top() != nil {
 				t.Errorf("a later click at %v does not close the menu", at)
 			}
 		})

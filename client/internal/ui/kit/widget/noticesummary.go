@@ -66,8 +66,7 @@ type NoticeSummary struct {
 
 // NewNoticeSummary creates an empty NoticeSummary. It positions itself, so its container needs no layout.
 func NewNoticeSummary() *NoticeSummary {
-	s := &NoticeSummary{message: newShortMessage(), action: NewButton("", ButtonTinted, nil).IgnoringSecondTap()}
-	s.message.ignoresSecondTap = true
+	s := &NoticeSummary{message: newShortMessage(), action: NewButton("", ButtonTinted, nil)}
 	s.box = container.NewWithoutLayout()
 	s.ExtendBaseWidget(s)
 	return s

@@ -21,8 +21,7 @@ type Pressable struct {
 	disabled bool
 	hovered  bool
 	onFocus  func()
-	// ignoresSecondTap is set for a button that the first tap of a double tap may have brought up, such as "undo".
-	ignoresSecondTap bool
+	repeats  bool
 }
 
 // OnFocus sets the callback for when the widget gains focus.
@@ -38,47 +37,28 @@ var (
 
 func (p *Pressable) canBePressed() bool { return p.OnPress != nil && !p.disabled }
 
-// lastTap is the latest tap on any Pressable. Only the main goroutine uses it.
+// lastTap is the latest tap on any Pressable, at which ShowMenu opens. Only the main goroutine uses it.
 var lastTap struct {
-	at               fyne.Position
-	time             time.Time
-	replacedControls bool
-	list             any // the argument of IsStrayTap; nil for a Pressable
+	at   fyne.Position
+	time time.Time
 }
 
-// IgnoreSecondTap makes every control ignore a repetition of the latest tap, which has put other controls in its place.
-func IgnoreSecondTap() { lastTap.replacedControls = true }
-
-// noteTap records a tap, and reports whether it is the second of a double tap. e is nil for a key.
-func noteTap(e *fyne.PointEvent) (isSecond bool) {
-	if e == nil || e.AbsolutePosition.IsZero() {
-		return false
-	}
-	d := e.AbsolutePosition.Subtract(lastTap.at)
-	isSecond = time.Since(lastTap.time).Abs() < DoubleTapGuardDelay && max(d.X, -d.X, d.Y, -d.Y) < theme.MinTouchTarget/2
-	lastTap.at, lastTap.time, lastTap.replacedControls = e.AbsolutePosition, time.Now(), false
-	lastTap.list = nil
-	return isSecond
-}
-
-// IsStrayTap records a tap on a list that is not made of Pressables. It reports whether the tap ends a double click, of at
-// most maxDelay, whose first half put this list or its rows under the pointer.
-func IsStrayTap(e *fyne.PointEvent, list any, maxDelay time.Duration) bool {
-	previous := lastTap
-	isSecond := noteTap(e) && time.Since(previous.time) < maxDelay
-	lastTap.list = list
-	return isSecond && (previous.replacedControls || previous.list != list)
-}
-
-// Tapped implements fyne.Tappable.
+// Tapped implements fyne.Tappable. e is nil for a key. A tap that was meant for something else does not get here; see
+// package taps.
 func (p *Pressable) Tapped(e *fyne.PointEvent) {
 	render.NoteInput()
 	HideTooltip()
-	ignoresSecond := p.ignoresSecondTap || lastTap.replacedControls
-	if isSecond := noteTap(e); p.canBePressed() && !(isSecond && ignoresSecond) {
+	if e != nil && !e.AbsolutePosition.IsZero() {
+		lastTap.at = e.AbsolutePosition
+		lastTap.time = time.Now()
+	}
+	if p.canBePressed() {
 		p.OnPress()
 	}
 }
+
+// RepeatsTaps implements taps.Repeater.
+func (p *Pressable) RepeatsTaps() bool { return p.repeats }
 
 // FocusGained implements fyne.Focusable.
 func (p *Pressable) FocusGained() {

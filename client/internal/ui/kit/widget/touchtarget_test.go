@@ -2,7 +2,6 @@ package widget_test
 
 import (
 	"testing"
-	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
@@ -10,7 +9,6 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/uitest"
 )
 
 // Touch targets are large enough for a finger at every scale.
@@ -27,20 +25,6 @@ func TestMinimumTouchTargets(t *testing.T) {
 				t.Errorf("%s at %g: %v", name, scale, m)
 			}
 		}
-	}
-}
-
-func TestButtonIgnoresPressThatBeganUnderItsOldLabel(t *testing.T) {
-	taps := 0
-	b := widget.NewButton("Kết thúc biểu quyết", widget.ButtonFilled, func() { taps++ })
-	press := uitest.ReportPress(t, test.NewTempWindow(t, b), time.Now().Add(-time.Second))
-	b.SetLabel("Công bố kết quả")
-	if test.Tap(b); taps != 0 {
-		t.Error("the new action ran")
-	}
-	press.Start = time.Now()
-	if test.Tap(b); taps != 1 {
-		t.Error("the next tap was lost")
 	}
 }
 

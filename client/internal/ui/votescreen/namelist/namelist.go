@@ -162,9 +162,9 @@ func (l *List) show() {
 // buildPaginationButtons returns the page indicator and the previous and next buttons.
 func (l *List) buildPaginationButtons(endIndex, total int) fyne.CanvasObject {
 	turn := func(from int) func() { return func() { l.firstShownRowIndex = from; l.show() } }
-	before := widget.NewButton(i18n.T("list.before"), widget.ButtonTinted, turn(max(0, l.firstShownRowIndex-namesPerPage))).WithIcon(icons.ChevronLeft)
+	before := widget.NewButton(i18n.T("list.before"), widget.ButtonTinted, turn(max(0, l.firstShownRowIndex-namesPerPage))).WithIcon(icons.ChevronLeft).Repeating()
 	before.SetEnabled(l.firstShownRowIndex > 0)
-	next := widget.NewButton(i18n.T("list.next"), widget.ButtonTinted, turn(endIndex)).WithIcon(icons.ChevronRight)
+	next := widget.NewButton(i18n.T("list.next"), widget.ButtonTinted, turn(endIndex)).WithIcon(icons.ChevronRight).Repeating()
 	next.SetEnabled(endIndex < total)
 	return widget.NewWrappingRow(8, widget.NewText(i18n.T("list.part", i18n.FormatNumber(l.firstShownRowIndex+1), i18n.FormatNumber(endIndex), i18n.FormatNumber(total)), widget.StyleStrong), before, next)
 }
