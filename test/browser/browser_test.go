@@ -22,12 +22,14 @@ import (
 	"github.com/chromedp/cdproto/target"
 	"github.com/chromedp/chromedp"
 
+	"phonghop/test/harness"
 	"phonghop/test/prereq"
 )
 
 // browserTab is a browser tab that emulates a device.
 type browserTab struct {
-	taps int // how many so far
+	taps    int // how many so far
+	lastTap harness.LastTap
 	device
 	t                       testing.TB
 	driver                  browserDriver

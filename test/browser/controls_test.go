@@ -2,6 +2,7 @@ package browser
 
 import (
 	"encoding/json"
+	"image"
 	"slices"
 	"strconv"
 	"strings"
@@ -95,7 +96,9 @@ func (b *browserTab) waitForControl(c control) (at rect) {
 func (b *browserTab) tapControl(c control) {
 	b.t.Helper()
 	at := b.waitForControl(c)
-	b.tap(at.x+at.w/2, at.y+at.h/2)
+	centre := point{at.x + at.w/2, at.y + at.h/2}
+	b.lastTap.WaitUntilSeparate(image.Pt(int(centre.x), int(centre.y)))
+	b.tap(centre.x, centre.y)
 }
 
 // tapElement scrolls an HTML element into view and taps it once. element is a JavaScript expression.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"image"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -34,6 +35,7 @@ func (b *browserTab) touch(kind input.DispatchTouchEventType, at ...point) {
 func (b *browserTab) tap(x, y float64) {
 	b.t.Helper()
 	b.taps++
+	defer b.lastTap.Record(image.Pt(int(x), int(y)))
 	b.touchPath(harness.TapDuration/3, linePoints(point{x, y}, b.nextDrift(point{x, y}), 2)...)
 }
 

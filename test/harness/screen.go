@@ -24,6 +24,7 @@ type Screen struct {
 
 	display string
 	taps    int
+	lastTap LastTap
 }
 
 // openboxConfig maximises every window and removes its frame.
@@ -169,6 +170,8 @@ func DiffRatio(a, b *image.RGBA) float64 {
 
 // Click presses a point on the screen as a finger does: for TapDuration, and drifting by the next of the TapDrifts.
 func (s *Screen) Click(ctx context.Context, at image.Point) error {
+	s.lastTap.WaitUntilSeparate(at)
+	defer s.lastTap.Record(at)
 	s.taps++
 	return s.xdotool(ctx, pressArgs(at, TapDrifts[s.taps%len(TapDrifts)])...)
 }
