@@ -19,16 +19,12 @@ func TestDoubleTapOnABlockedPageOnlyStartsTheItem(t *testing.T) {
 	srv := startServer(t)
 	srv.signInChair()
 	first := srv.meetingState().Agenda[0]
-	srv.markAllPresent()
 	srv.sendAsChair(meeting.OpenSitting{})
+	srv.markAllPresent()
 
 	b := newTab(t, startBrowser(t, srv), landscapeTablet.lowDPI())
 	srv.joinByQRLink(b, srv.personWithRole("chair"))
 	start := button("chair.start_item", "1")
-	b.tapAndExpect(button("home.open_documents"), start, button("chair.title"))
-	if !b.hasControl(start) {
-		b.tapControl(button("chair.title"))
-	}
 	at := b.waitForControl(start)
 	time.Sleep(harness.ButtonGuardDelay)
 
