@@ -142,7 +142,8 @@ func TestOnlyTheHomeRoomChangesCredentials(t *testing.T) { // [H40b]
 	rooms := openTestRooms(t, "a", "b")
 	a := rooms[0]
 	b := rooms[1]
-	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: guest, PIN: testPIN}, nil)
+	newPerson := protocol.CreatePersonRequest{Person: guest, PIN: testPIN}
+	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", newPerson, nil)
 	b.addGuest(a, "b", "p-lam")
 	token := a.signIn("p-lam")
 	before := a.credentialsOf(guest.ID)

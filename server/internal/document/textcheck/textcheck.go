@@ -86,7 +86,12 @@ func Compare(source []Passage, result string) []Difference {
 			}
 		}
 		if len(words) > 0 {
-			losses = append(losses, Difference{Place: p.Place, Ref: excerpt(p.Ref), Start: excerpt(p.Text), Words: excerpt(strings.Join(words, " "))})
+			losses = append(losses, Difference{
+				Place: p.Place,
+				Ref:   excerpt(p.Ref),
+				Start: excerpt(p.Text),
+				Words: excerpt(strings.Join(words, " ")),
+			})
 		}
 	}
 	return losses

@@ -46,7 +46,7 @@ func TestFindAdditions(t *testing.T) {
 		want                 []string
 	}{
 		{"digit before a figure", "Ô tô|20.000 đồng", "Ô tô\n120.000 đồng", Generated{}, []string{"1: 120.000"}},
-		{"although a header has the digit", "20.000", "Mẫu 1 120.000", Generated{Text: []string{"Mẫu 1"}, MaxNote: 2}, []string{"1: 120.000"}},
+		{"digit of a header", "20.000", "Mẫu 1 120.000", Generated{Text: []string{"Mẫu 1"}, MaxNote: 2}, []string{"1: 120.000"}},
 		{"although there is a chart", "20.000", "0 50 100 120.000", Generated{AnyFigure: true}, []string{"1: 120.000"}},
 		{"although it could be a list number", "20 xã", "120 xã", Generated{MaxCounter: 500}, []string{"1: 120"}},
 		{"although the source has it elsewhere", "tải 120.000|con 20.000", "tải 120.000|con 120.000", Generated{}, []string{"2: 120.000"}},

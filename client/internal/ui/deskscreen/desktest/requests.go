@@ -57,7 +57,8 @@ func (r *Fake) stateOf(request uitest.Request) any {
 		r.IntegrationList, r.Identity, r.Health, r.InvitationEmails, r.Handling.LAN, r.Erasures, r.ErasableFiles, r.Templates,
 		protocol.Deliveries{Devices: r.Handling.Devices}, protocol.SecretRegister{Entries: r.Handling.Register},
 		protocol.Directory{People: r.PeopleOfOtherRooms}, protocol.Devices{Devices: r.PersonDevices},
-		protocol.Contacts{Contacts: r.ContactsByPerson, HomeRooms: r.HomeRooms}, protocol.TaskStats{Stats: r.TaskStats}, protocol.SignInUnblockCode{Code: "480263917"},
+		protocol.Contacts{Contacts: r.ContactsByPerson, HomeRooms: r.HomeRooms},
+		protocol.TaskStats{Stats: r.TaskStats}, protocol.SignInUnblockCode{Code: "480263917"},
 	} {
 		if reflect.TypeOf(request.Reply) == reflect.PointerTo(reflect.TypeOf(value)) {
 			return value

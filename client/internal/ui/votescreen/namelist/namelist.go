@@ -162,7 +162,8 @@ func (l *List) show() {
 // buildPaginationButtons returns the page indicator and the previous and next buttons.
 func (l *List) buildPaginationButtons(endIndex, total int) fyne.CanvasObject {
 	turn := func(from int) func() { return func() { l.firstShownRowIndex = from; l.show() } }
-	before := widget.NewButton(i18n.T("list.before"), widget.ButtonTinted, turn(max(0, l.firstShownRowIndex-namesPerPage))).WithIcon(icons.ChevronLeft).Repeating()
+	before := widget.NewButton(i18n.T("list.before"), widget.ButtonTinted, turn(max(0, l.firstShownRowIndex-namesPerPage))).
+		WithIcon(icons.ChevronLeft).Repeating()
 	before.SetEnabled(l.firstShownRowIndex > 0)
 	next := widget.NewButton(i18n.T("list.next"), widget.ButtonTinted, turn(endIndex)).WithIcon(icons.ChevronRight).Repeating()
 	next.SetEnabled(endIndex < total)

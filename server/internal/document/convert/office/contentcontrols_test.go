@@ -84,7 +84,7 @@ func formSamples(t *testing.T) []officeSample {
 
 	return []officeSample{
 		{name: "Word: a drop-down list", file: writeDocx(t, feeFormXML()), wantPages: 1, wantTexts: []string{"Ô tô 20.000 đồng"}},
-		{name: "Word: a combo box as a cell", file: writeDocx(t, number+table(listCell)), wantPages: 1, wantTexts: []string{"loại xe 30.000"}},
+		{name: "Word: a combo box cell", file: writeDocx(t, number+table(listCell)), wantPages: 1, wantTexts: []string{"loại xe 30.000"}},
 		{name: "Word: text that is hidden on the web", file: writeDocx(t, webHidden), wantPages: 1, wantTexts: []string{"Xã không thu phí"}},
 		{name: "Word: generated text is no addition", file: generated, wantPages: 2, wantTexts: []string{"Điều 42.", "trang 71"}},
 	}

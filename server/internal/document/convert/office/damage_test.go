@@ -27,7 +27,8 @@ func checkLosses(t *testing.T, result document.Conversion, want []string) {
 		t.Fatal(err)
 	}
 	var got []string
-	for _, added := range textcheck.FindAdditions(result.SourceText, result.GeneratedText, strings.Split(strings.TrimSuffix(string(text), "\f"), "\f")) {
+	pages := strings.Split(strings.TrimSuffix(string(text), "\f"), "\f")
+	for _, added := range textcheck.FindAdditions(result.SourceText, result.GeneratedText, pages) {
 		got = append(got, "added: "+added.Words)
 	}
 	for _, loss := range textcheck.Compare(result.SourceText, string(text)) {
