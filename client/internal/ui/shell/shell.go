@@ -22,6 +22,7 @@ import (
 	"phonghop/client/internal/ui/kit/navigation"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/taps"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
@@ -213,6 +214,7 @@ func (s *Shell) ScheduleUpdate() {
 
 // ShowCommandResult shows a toast for an error, unless it is nil, and updates the screen.
 func (s *Shell) ShowCommandResult(err error) {
+	taps.ExpectChange() // the server's answer may arrive after both halves of a double tap
 	if err != nil {
 		s.ShowError(i18n.ErrorMessage(err))
 	}

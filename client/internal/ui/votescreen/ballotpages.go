@@ -220,6 +220,7 @@ func (b *Ballot) buildChoicePage() ballotsheet.Page {
 func (b *Ballot) buildChoiceButtons(onTapped func(index int)) []*ballotbutton.Button {
 	for i, c := range b.view.Choices {
 		button := ballotbutton.New(b.appearanceOf(c), translatePhrase(c.Label), c.Position, func() { onTapped(i) })
+		button.Vote = b.view.VoteRef
 		b.choiceButtons = append(b.choiceButtons, button)
 	}
 	return b.choiceButtons
@@ -240,6 +241,7 @@ func (b *Ballot) buildGradedEntries() []ballotsheet.Graded {
 				b.selection[i] = g
 				b.showSelection()
 			})
+			button.Vote = b.view.VoteRef
 			button.Subject = entries[i].Name
 			entries[i].Buttons = append(entries[i].Buttons, button)
 		}

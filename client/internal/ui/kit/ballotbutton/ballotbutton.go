@@ -69,6 +69,8 @@ type Button struct {
 	OnTapped func()
 	// Subject is spoken before the label, if several rows have the same answers. It is not drawn.
 	Subject string
+	// Vote is a comparable value that identifies the vote, so that a tap made on one ballot does not answer the next.
+	Vote any
 
 	appearance      Appearance
 	label, subtitle string
@@ -102,6 +104,9 @@ func (b *Button) SetSelected(selected bool) {
 
 // Selected reports whether the answer is selected.
 func (b *Button) Selected() bool { return b.selected }
+
+// TapMeaning implements taps.Meaningful.
+func (b *Button) TapMeaning() any { return [4]any{b.Vote, b.Subject, b.label, b.selected} }
 
 // IsListRow reports whether the button has the shape of a list row.
 func (b *Button) IsListRow() bool { return b.shape.IsListRow }

@@ -133,7 +133,7 @@ func (f *Filter) FilterTap(target fyne.CanvasObject, at fyne.Position, made time
 	if !f.showed(f.previous.shown, at, target, now) {
 		return
 	}
-	if isSecond && (first.expectsChange || !f.showed(first.shown, at, target, now)) {
+	if isSecond && (first.expectsChange && !repeatsTaps(target) || !f.showed(first.shown, at, target, now)) {
 		return
 	}
 
@@ -158,7 +158,7 @@ func (f *Filter) showed(earlier []control, at fyne.Position, target fyne.CanvasO
 	if controlOf(now, seen.object).object != nil {
 		return false
 	}
-	if repeater, ok := target.(Repeater); ok && repeater.RepeatsTaps() {
+	if repeatsTaps(target) {
 		return true
 	}
 	if slices.Contains(f.pressed[:], seen.object) { // its own action has replaced it, as when "Next" opens the next step
@@ -166,6 +166,11 @@ func (f *Filter) showed(earlier []control, at fyne.Position, target fyne.CanvasO
 	}
 	hasTwins := countMeaning(earlier, seen.meaning) > 1 || countMeaning(now, seen.meaning) > 1
 	return !hasTwins || seen.caption == current.caption
+}
+
+func repeatsTaps(o fyne.CanvasObject) bool {
+	repeater, ok := o.(Repeater)
+	return ok && repeater.RepeatsTaps()
 }
 
 // Made returns when the press was made whose tap is being delivered. For a key, it returns the present time.
@@ -180,7 +185,7 @@ func Made() time.Time {
 func IsSecond() bool { return delivering != nil && delivering.isSecond }
 
 // ExpectChange drops the second half of a double tap whose first half is being delivered. Call it from an action that will
-// change its control later, or in a way that the control's meaning does not show.
+// change its control later, or in a way that the control's meaning does not show. It has no effect on a Repeater.
 func ExpectChange() {
 	if delivering != nil {
 		delivering.expectsChange = true

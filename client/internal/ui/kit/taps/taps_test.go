@@ -121,7 +121,7 @@ func TestSecondHalfDoesNothingToWhatTheFirstChanged(t *testing.T) {
 			f.show(f.button("first", func() { f.put(f.button("first")) }))
 		},
 		"a ballot": func(f *fixture) {
-			f.show(f.button("first", func() { f.put(ballotbutton.New(ballotbutton.AppearanceFor, "for", f.action("for"))) }))
+			f.show(f.button("first", func() { f.put(ballotbutton.New(ballotbutton.AppearanceFor, "for", "", f.action("for"))) }))
 		},
 		"a change that is still to come":             func(f *fixture) { f.show(f.button("first", taps.ExpectChange)) },
 		"a guarded button before the server answers": func(f *fixture) { f.show(f.button("first").WithDoubleTapGuard()) },
@@ -156,8 +156,32 @@ func TestSecondHalfDoesNothingToWhatTheServerChanged(t *testing.T) {
 	})
 }
 
+func TestTapOnOneBallotDoesNotAnswerTheNext(t *testing.T) {
+	run(t, "the same answers", func(f *fixture) {
+		answer := func(vote string) fyne.CanvasObject {
+			b := ballotbutton.New(ballotbutton.AppearanceFor, "for", "", f.action(vote))
+			b.Vote = vote
+			return b
+		}
+		f.show(answer("first"))
+		made := time.Now()
+		time.Sleep(stall)
+		f.show(answer("second"))
+
+		f.Handle(spot, made)
+		f.expect("")
+		f.Tap(spot)
+		f.expect("second")
+	})
+}
+
 func TestUnchangedControlsStayQuick(t *testing.T) {
 	for how, doubleTap := range doubleTaps {
+		run(t, "a stepper that sends a command/"+how, func(f *fixture) {
+			f.show(f.button("next", taps.ExpectChange).Repeating())
+			doubleTap(f, spot)
+			f.expect("next next")
+		})
 		run(t, "PIN/"+how, func(f *fixture) {
 			f.show(input.NewPINPad(func(pin string) { f.ran = append(f.ran, pin) }))
 			for _, digit := range []string{"1", "1", "5"} {
