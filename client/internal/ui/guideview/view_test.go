@@ -50,7 +50,7 @@ func TestEveryGuideIsShownCompletelyWithoutMarkup(t *testing.T) {
 	squeeze := func(s string) string { return strings.ToLower(strings.Join(strings.Fields(s), "")) }
 	for _, g := range guide.All() {
 		t.Run(g.File, func(t *testing.T) {
-			_, c := showGuide(t, guide.Link{File: g.File}, theme.Options{Scale: 2}, fyne.NewSize(320, 100_000), nil)
+			_, c := showGuide(t, guide.Link{File: g.File}, theme.Options{Scale: 2}, fyne.NewSize(320, 200_000), nil)
 			for _, problem := range uitest.LayoutProblems(c) {
 				t.Error(problem)
 			}
