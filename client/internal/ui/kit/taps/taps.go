@@ -127,13 +127,16 @@ func (f *Filter) FilterTap(target fyne.CanvasObject, at fyne.Position, made time
 	distance := at.Subtract(first.at)
 	isNear := max(distance.X, -distance.X, distance.Y, -distance.Y) < doubleTapDistance()
 	isSecond := isNear && made.Sub(first.made).Abs() < DoubleTapInterval
-	f.previous = tap{at: at, made: made, shown: f.shownAt(made), isSecond: isSecond}
+	current := tap{at: at, made: made, shown: f.shownAt(made), isSecond: isSecond}
 
+	// A dropped second half begins no double tap of its own, or somebody who keeps tapping would never get through.
 	now := appendControls(nil, f.screen)
-	if !f.showed(f.previous.shown, at, target, now) {
+	if isSecond && (first.expectsChange && !repeatsTaps(target) || !f.showed(first.shown, at, target, now)) {
 		return
 	}
-	if isSecond && (first.expectsChange && !repeatsTaps(target) || !f.showed(first.shown, at, target, now)) {
+
+	f.previous = current
+	if !f.showed(current.shown, at, target, now) {
 		return
 	}
 

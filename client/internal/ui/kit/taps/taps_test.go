@@ -143,6 +143,25 @@ func TestSecondHalfDoesNothingToWhatTheFirstChanged(t *testing.T) {
 	}
 }
 
+func TestRepeatedTapsGetThrough(t *testing.T) {
+	run(t, "an impatient voter", func(f *fixture) {
+		f.show(f.button("choose", func() { f.put(f.button("send")) }))
+		for range 3 {
+			f.Tap(spot)
+			time.Sleep(taps.DoubleTapInterval * 3 / 4)
+		}
+		f.expect("choose send")
+	})
+	run(t, "a triple tap", func(f *fixture) {
+		f.show(f.button("start", func() { f.put(f.button("end")) }))
+		for range 3 {
+			f.Tap(spot)
+			time.Sleep(betweenHalves)
+		}
+		f.expect("start")
+	})
+}
+
 func TestSecondHalfDoesNothingToWhatTheServerChanged(t *testing.T) {
 	run(t, "between the halves", func(f *fixture) {
 		f.show(f.button("start"))
