@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 )
 
 // Limits on recusals, which every vote on the matter copies.
@@ -17,7 +18,8 @@ const (
 // of a vote that the recusal covers. The person cannot change a recusal that somebody else recorded.
 type (
 	// DeclareRecusal takes the ballot from the person's seat in the votes on the item's matter that open afterwards; see
-	// State.RecusalsFor. Reason is required; the item's audience reads it, and the documents print it.
+	// State.RecusalsFor. Reason is required; the item's audience reads it, and the documents print it. A secretary or
+	// the chair may name anybody on the roster, so that a matter keeps its recusals in a meeting whose members come later.
 	DeclareRecusal struct {
 		Item   ItemID   `json:"item"`
 		Person PersonID `json:"person"`
@@ -99,6 +101,17 @@ func (s State) recusalCovers(declaredIn, item ItemID, p VotePlan) bool {
 	return false
 }
 
+// CarryRecusals returns the commands that declare recusals again in an item of another meeting. It omits people who are no
+// longer on the roster.
+func CarryRecusals(recusals []poll.Recusal, to ItemID, room roster.State) (out []Command) {
+	for _, r := range recusals {
+		if room.People[r.Person].ID != "" {
+			out = append(out, DeclareRecusal{Item: to, Person: r.Person, Reason: r.Reason})
+		}
+	}
+	return out
+}
+
 // isAudienceWithin reports whether the restriction of outer, if it has one, admits everybody who sees inner.
 func (s State) isAudienceWithin(inner, outer ItemID) bool {
 	if !s.Items[outer].Restricted {
@@ -140,7 +153,7 @@ func (d *decision) declareRecusal(c DeclareRecusal) error {
 		return err
 	}
 	switch content := d.state.Contents[c.Item]; {
-	case !d.state.MayBeRecused(c.Person, c.Item):
+	case !d.state.MayBeRecused(c.Person, c.Item) && (c.Person == d.actor.Person || d.actor.Roster.People[c.Person].ID == ""):
 		return newRefusal(NotFound, "person")
 	case strings.TrimSpace(c.Reason) == "":
 		return newRefusal(NeedsReason, "reason")

@@ -7,6 +7,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 )
 
 // withSubItems adds the sub-items "one" and "two" to "alpha", and attaches the file of its annex to "gamma" as well.
@@ -64,6 +65,23 @@ func TestRecusedMemberCastsNoBallotInASubItem(t *testing.T) { // [Q2]
 	s.refuse(meeting.VoteIsOpen, changes...)
 	s.accept(meeting.AnnounceVote{Item: "one", Vote: "v"})
 	s.accept(changes...)
+}
+
+func TestCarriedRecusalWaitsForTheMember(t *testing.T) { // [Q2]
+	s := newSitting(t, 4, official.CommitteeBody)
+	room := *s.room
+	room.People = map[meeting.PersonID]roster.Person{"late": {ID: "late", Name: "Lê Văn Bình"}}
+	s.room = &room
+
+	carried := []poll.Recusal{{Person: "late", Reason: "Có người thân dự thầu"}, {Person: "removed", Reason: "Việc riêng"}}
+	s.accept(meeting.CarryRecusals(carried, "alpha", room)...)
+	s.refuse(meeting.NotFound, meeting.DeclareRecusal{Item: "alpha", Person: "removed", Reason: "Việc riêng"})
+	s.accept(meeting.SetParticipant{Participant: meeting.Participant{Person: "late", Name: "Lê Văn Bình", Member: true}})
+
+	v := s.vote("alpha", waysOfVoting[0].plan(), 0, 0, 0)
+	if len(v.Roll.Recused) != 1 || v.Roll.MayVote("late") {
+		t.Errorf("the roll is %+v", v.Roll)
+	}
 }
 
 func TestReasonOfARecusalStaysInItsRestrictedItem(t *testing.T) { // [Q2]

@@ -202,7 +202,7 @@ func (svc *MeetingService) copyItem(meetingID string, s meeting.State, original,
 	return item, nil
 }
 
-// copyRecusals declares the recusals that apply to an unfinished item again, for those who are members of the new meeting.
+// copyRecusals declares the recusals that apply to an unfinished item again.
 func (svc *MeetingService) copyRecusals(meetingID string, item meeting.ItemID, source meeting.State, original meeting.ItemID) error {
 	target := svc.device.SessionView().Meetings[meetingID]
 	recusals := source.Contents[original].Recusals
@@ -210,11 +210,8 @@ func (svc *MeetingService) copyRecusals(meetingID string, item meeting.ItemID, s
 		recusals = slices.Concat(source.Contents[source.Items[original].Parent].Recusals, recusals)
 	}
 
-	for _, r := range recusals {
-		if !target.MayBeRecused(r.Person, item) {
-			continue
-		}
-		if err := svc.device.Submit(meetingID, meeting.DeclareRecusal{Item: item, Person: r.Person, Reason: r.Reason}); err != nil {
+	for _, command := range meeting.CarryRecusals(recusals, item, svc.device.SessionView().Roster) {
+		if err := svc.device.Submit(meetingID, command); err != nil {
 			return err
 		}
 	}

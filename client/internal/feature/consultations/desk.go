@@ -222,13 +222,7 @@ func (d Desk) referToMeeting(ctx context.Context, s *session.Server, id, meeting
 	content := source.Contents[meeting.ConsultationItem]
 	details := meeting.ItemDetails{Title: itemTitle("Thảo luận, biểu quyết: " + source.Title)}
 	commands := []meeting.Command{meeting.AddItem{ID: item, Type: meeting.ItemDecide, Details: details}}
-
-	target := d.device.SessionView().Meetings[meetingID]
-	for _, r := range content.Recusals {
-		if target.MayBeRecused(r.Person, item) {
-			commands = append(commands, meeting.DeclareRecusal{Item: item, Person: r.Person, Reason: r.Reason})
-		}
-	}
+	commands = append(commands, meeting.CarryRecusals(content.Recusals, item, d.device.SessionView().Roster)...)
 
 	for _, question := range content.Votes {
 		if question.Result.Verdict.IsNotAdopted() {
