@@ -206,7 +206,7 @@ func (d *decision) decidePreparationCommand(c Command) error {
 	}
 	switch c := c.(type) {
 	case Describe:
-		return d.describe(c.Description, "")
+		return d.describe(c.applyTo(d.state.Description), "")
 	case Reschedule:
 		return d.reschedule(c)
 	case Cancel:

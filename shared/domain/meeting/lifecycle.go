@@ -46,9 +46,10 @@ type (
 		Description
 		Creator Participant `json:"creator,omitzero"`
 	}
-	// Describe replaces the meeting's description.
+	// Describe replaces the meeting's description. An empty Body keeps the current one, unless WithoutBody is set (SPEC [U5]).
 	Describe struct {
 		Description
+		WithoutBody bool `json:"without_body,omitempty"`
 	}
 	// Publish makes the meeting visible to its participants and fixes the item numbers.
 	Publish struct{}

@@ -69,9 +69,28 @@ func TestBodyCanBeNamedUntilTheFirstDecision(t *testing.T) { // [U5]
 	}
 }
 
+func TestBodyCanBeRemovedUntilTheFirstDecision(t *testing.T) { // [U5]
+	s := newSitting(t, 3, official.CommitteeBody)
+	title := meeting.Description{Title: "Hội ý lãnh đạo"}
+	if s.accept(meeting.Describe{Description: title}); s.state.Body != official.CommitteeBody {
+		t.Fatal("a description that omits the body removed it")
+	}
+	s.accept(meeting.Describe{Description: title, WithoutBody: true})
+	if v := s.vote("alpha", waysOfVoting[0].plan(), 0, 0, 1); !v.Result.Rule.WithoutBody {
+		t.Error("the vote is still that of the Committee")
+	}
+
+	s = newSitting(t, 3, official.CommitteeBody)
+	s.vote("alpha", waysOfVoting[0].plan(), 0, 0, 1)
+	s.refuse(meeting.BadState, meeting.Describe{Description: title, WithoutBody: true})
+}
+
 func TestResolutionIsIssuedByTheBodyThatVoted(t *testing.T) { // [O20]
 	room := issuingRoster
-	room.Org = org.Apply(room.Org, org.Change{Bodies: []org.Body{{ID: "group", Name: "Tổ công tác", Unit: official.CommitteeUnit}}})
+	room.Org = org.Apply(room.Org, org.Change{Bodies: []org.Body{
+		{ID: "group", Name: "Tổ công tác", Unit: official.CommitteeUnit},
+		{ID: "team", Name: "Tổ giúp việc", Unit: official.OfficeUnit},
+	}})
 
 	forEachWayOfVoting(t, func(t *testing.T, way wayOfVoting) {
 		for _, c := range []struct {
@@ -83,6 +102,7 @@ func TestResolutionIsIssuedByTheBodyThatVoted(t *testing.T) { // [O20]
 			{official.CouncilBody, official.CommitteeUnit, meeting.IssuerOfOtherBody},
 			{official.CommitteeBody, official.OfficeUnit, meeting.IssuerOfOtherBody},
 			{"group", official.CommitteeUnit, meeting.NoIssuingBody},
+			{"team", official.OfficeUnit, meeting.NoIssuingBody},
 		} {
 			s := newSitting(t, 3, c.body)
 			s.room = &room

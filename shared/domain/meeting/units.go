@@ -66,16 +66,23 @@ func (desc Description) Day(now time.Time) org.Date {
 	return org.DateOf(desc.Starts)
 }
 
-// normalizeDescription validates a description. An empty body or host unit keeps the current one.
-// The body's unit is the default host.
+// applyTo returns the description that the command asks for, given the current one.
+func (c Describe) applyTo(current Description) Description {
+	c.Body = cmp.Or(c.Body, current.Body)
+	if c.WithoutBody {
+		c.Body = ""
+	}
+	return c.Description
+}
+
+// normalizeDescription validates a description. An empty host unit keeps the current one. The body's unit is the default host.
 func (d *decision) normalizeDescription(desc Description) (Description, error) {
 	old, structure := d.state.Description, d.actor.Roster.Org
-	desc.Body = cmp.Or(desc.Body, old.Body)
 	desc.HostUnit = cmp.Or(desc.HostUnit, old.HostUnit, structure.Bodies[desc.Body].Unit)
 	switch {
-	case desc.Body != old.Body && structure.Bodies[desc.Body].ID == "":
+	case desc.Body != old.Body && desc.Body != "" && structure.Bodies[desc.Body].ID == "":
 		return desc, newRefusal(NotFound, "body")
-	case desc.Body != old.Body && d.state.isBodyFixed():
+	case desc.Body != old.Body && !d.state.mayChangeBodyTo(desc.Body):
 		return desc, newRefusal(BadState, "body")
 	case desc.HostUnit != old.HostUnit && structure.Units[desc.HostUnit].ID == "":
 		return desc, newRefusal(NotFound, "host_unit")

@@ -47,13 +47,19 @@ func (s State) hasVote(match func(Voting) bool) bool {
 	return slices.ContainsFunc(s.Agenda, func(id ItemID) bool { return slices.ContainsFunc(s.Contents[id].Votes, match) })
 }
 
-// isBodyFixed reports whether the body has met or voted. A meeting without a body can still get one until it decides something.
-func (s State) isBodyFixed() bool {
+// mayChangeBodyTo is false once the body has met or voted. A meeting can still get or lose its body until it decides something.
+func (s State) mayChangeBodyTo(body org.BodyID) bool {
 	isHeld := func(v Voting) bool { return v.isUnfinished() || v.WasAnnounced() }
-	if s.Body == "" && s.Purpose == ForMeeting {
-		return s.hasVote(func(v Voting) bool { return isHeld(v) && v.Plan.Kind != Procedural })
+	if (s.Body == "" || body == "") && s.Purpose == ForMeeting {
+		return !s.hasVote(func(v Voting) bool { return isHeld(v) && v.Plan.Kind != Procedural })
 	}
-	return len(s.Sittings) > 0 || s.hasVote(isHeld)
+	return len(s.Sittings) == 0 && !s.hasVote(isHeld)
+}
+
+// LacksMemberList reports whether the meeting's body has only its leaders on record on a day. Nothing then checks that the
+// meeting's members are the body's.
+func (s State) LacksMemberList(room roster.State, day org.Date) bool {
+	return s.Body != "" && !hasMemberList(room.Org.MembersOn(s.Body, day))
 }
 
 // DecidesWithoutBody reports whether the vote is meant as a decision, although no standing body takes it. Apply
@@ -87,6 +93,14 @@ func (s State) BodyOfResolution(ref OfficialRef, room roster.State) org.BodyID {
 
 // wasHeldAsBy reports whether an announced vote had the seats and the rule that it would have had in a meeting of the body.
 func (v Voting) wasHeldAsBy(body org.BodyID, room roster.State) bool {
+	rule := v.Plan.Poll.Rule
+	return !rule.WithoutBody && v.HadSeatsOf(body, room) &&
+		!isRuleOfOtherBody(rule, room, body) && v.withRuleOfBody(room, body).Plan.Poll.Rule.Equal(rule)
+}
+
+// HadSeatsOf reports whether the seats of an opened vote, with the recused ones, are exactly the members that the body has on
+// record for the day of the opening.
+func (v Voting) HadSeatsOf(body org.BodyID, room roster.State) bool {
 	var members []PersonID
 	for _, m := range room.Org.MembersOn(body, org.DateOf(v.Opened)) {
 		members = append(members, m.Person)
@@ -96,10 +110,7 @@ func (v Voting) wasHeldAsBy(body org.BodyID, room roster.State) bool {
 	for _, r := range v.Roll.Recused {
 		seats = append(seats, r.Person)
 	}
-
-	rule := v.Plan.Poll.Rule
-	return !rule.WithoutBody && slices.Equal(sortedPeople(seats), sortedPeople(members)) &&
-		!isRuleOfOtherBody(rule, room, body) && v.withRuleOfBody(room, body).Plan.Poll.Rule.Equal(rule)
+	return slices.Equal(sortedPeople(seats), sortedPeople(members))
 }
 
 func isRuleOfOtherBody(rule poll.Rule, room roster.State, body org.BodyID) bool {

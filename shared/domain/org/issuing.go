@@ -1,7 +1,6 @@
 package org
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -126,13 +125,13 @@ func (s State) HasBodies() bool {
 }
 
 // IssuerOfBody returns the unit under whose letterhead a body issues a kind of document in its own name: that of its default,
-// or else its own unit. It returns "" for an unknown body, and if that unit stands for another body, as the Committee's does
-// for a steering group that it hosts.
+// or else the unit that it heads. It returns "" if there is neither, and if the unit stands for another body, as the
+// Committee's does for a steering group that it hosts.
 func (s State) IssuerOfBody(id BodyID, kind DocumentKind) UnitID {
 	body := s.Bodies[id]
-	issuer := cmp.Or(body.Documents[kind].Issuer, body.Unit)
-	if body.headsItsUnit() && issuer == body.Unit {
-		return issuer
+	issuer := body.Documents[kind].Issuer
+	if body.headsItsUnit() && (issuer == "" || issuer == body.Unit) {
+		return body.Unit
 	}
 
 	for _, other := range s.Bodies {

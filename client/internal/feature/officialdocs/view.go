@@ -105,6 +105,8 @@ type View struct {
 	Issuing org.Issuing
 	// RequiredIssuer is the only unit that may issue a resolution. It is "" for other documents.
 	RequiredIssuer org.UnitID
+	// unconfirmedSeats is the result of the function of that name.
+	unconfirmedSeats int
 	// IssuerProblem says why a resolution cannot be issued as it is, or is "".
 	IssuerProblem meeting.Code
 	// AdoptedVersion is the number of the draft's version that a resolution consists of, or 0.

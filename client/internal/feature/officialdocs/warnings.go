@@ -40,7 +40,19 @@ func (v *View) fillWarnings(c agenda.MeetingContext, version official.Version) {
 	if !version.WasIssued() {
 		v.passedBelowHalf = resultsPassedBelowHalf(c.State, v.Ref)
 		v.IssuerProblem = issuerProblem(c, v.Ref, version)
+		v.unconfirmedSeats = unconfirmedSeats(c, v.Ref)
 	}
+}
+
+// unconfirmedSeats returns the number of seats in the vote on a resolution if they are not the recorded members of the
+// meeting's body, and otherwise 0.
+func unconfirmedSeats(c agenda.MeetingContext, ref meeting.OfficialRef) int {
+	item, id, _ := ref.Vote()
+	vote, _ := c.State.Contents[item].FindVote(id)
+	if ref.Type != official.Resolution || c.State.Body == "" || vote.HadSeatsOf(c.State.Body, c.View.Roster) {
+		return 0
+	}
+	return len(vote.Roll.Seats())
 }
 
 // resultsPassedBelowHalf names the results in a document that release 0.1.0 announced as passed and the current rule fails, as
@@ -118,6 +130,9 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 	add("issuing.no_draft", v.itemsWithoutDraft)
 	if len(v.passedBelowHalf) > 0 {
 		out = append(out, Warning{Key: "issuing.passed_by_tie", List: strings.Join(v.passedBelowHalf, ", "), DoubtsResult: true})
+	}
+	if v.unconfirmedSeats > 0 {
+		out = append(out, Warning{Key: "issuing.unconfirmed_members", List: strconv.Itoa(v.unconfirmedSeats), DoubtsResult: true})
 	}
 	return out
 }

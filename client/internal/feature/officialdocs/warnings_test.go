@@ -3,12 +3,14 @@ package officialdocs
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/agenda/agendatest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 )
 
@@ -70,4 +72,29 @@ func TestGroupOfItemsNeedsNoConclusionForBothLevels(t *testing.T) {
 	wantOnly("3-1")
 	m.MustExecute("van", meeting.RecordConclusion{Item: "3", Text: "Thống nhất các tờ trình."})
 	wantOnly("3") // it is not approved yet
+}
+
+func TestResolutionOfUnrecordedMembersIsDoubted(t *testing.T) { // [O20]
+	three := []meeting.PersonID{"an", "binh", "chi"}
+	vote := meeting.Voting{ID: "v", State: meeting.Announced, Opened: time.Now(), Roll: poll.VoterRoll{Members: three, Voters: three}}
+
+	for recorded, isDoubted := range map[int]bool{1: true, 3: false} {
+		body := org.Body{ID: "committee"}
+		for _, who := range three[:recorded] {
+			body.Members = append(body.Members, org.Membership{Person: who})
+		}
+
+		var c agenda.MeetingContext
+		c.View.Roster.Org.Bodies = map[org.BodyID]org.Body{body.ID: body}
+		c.State.Body = body.ID
+		c.State.Contents = map[meeting.ItemID]meeting.Content{"i": {Votes: []meeting.Voting{vote}}}
+
+		var v View
+		v.Ref = meeting.OfficialRef{Type: official.Resolution, Key: "i.v"}
+		v.fillWarnings(c, official.Version{})
+		warnings := v.Warnings(nil, nil, nil)
+		if got := len(warnings) == 1 && warnings[0].DoubtsResult && warnings[0].List == "3"; got != isDoubted {
+			t.Errorf("%d members on record: %+v", recorded, warnings)
+		}
+	}
 }

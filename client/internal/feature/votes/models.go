@@ -243,7 +243,9 @@ type VoteListView struct {
 	CanPrepareVote bool
 	// LacksBody is true if the office has standing bodies and the meeting is of none. IsCouncil is true if it is of a council.
 	LacksBody, IsCouncil bool
-	Now                  time.Time
+	// LacksMemberList is the result of meeting.State.LacksMemberList for today.
+	LacksMemberList bool
+	Now             time.Time
 	// DaysOff is the room's calendar of non-working days. It is used to compute deadlines in working days.
 	DaysOff workday.Calendar
 }

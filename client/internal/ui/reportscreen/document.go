@@ -183,11 +183,7 @@ func (v *document) buildNotices() []fyne.CanvasObject {
 		add(widget.BannerNotice, i18n.Refusal(string(code)))
 	}
 	for _, w := range v.warnings {
-		label, open := "", (func())(nil)
-		if w.Conclusion != "" {
-			label, open = i18n.T("issuing.see_tasks"), func() { v.reloadWhenShown = true; v.OpenConclusion(v.meetingID, w.Conclusion) }
-		}
-		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T(w.Key, w.List), label, open))
+		out = append(out, v.buildWarning(w))
 	}
 	if v.view.Outdated && v.view.Viewer.IsSecretary && v.failure != "" {
 		add(widget.BannerError, v.failure)
@@ -201,6 +197,18 @@ func (v *document) buildNotices() []fyne.CanvasObject {
 		}
 	}
 	return out
+}
+
+func (v *document) buildWarning(w officialdocs.Warning) fyne.CanvasObject {
+	text := i18n.T(w.Key, w.List)
+	if w.Conclusion == "" {
+		return widget.NewBanner(widget.BannerNotice, text, "", nil)
+	}
+
+	return widget.NewBanner(widget.BannerNotice, text, i18n.T("issuing.see_tasks"), func() {
+		v.reloadWhenShown = true
+		v.OpenConclusion(v.meetingID, w.Conclusion)
+	})
 }
 
 // titled returns the objects below a heading, or nothing if there are none.

@@ -41,7 +41,10 @@ func (v *voteForm) ruleSection() []fyne.CanvasObject {
 // describes the default rule of the vote's template.
 func (v *voteForm) ruleOption(id roster.RuleID) (option dropdown.Option) {
 	if id == "" {
-		option.Label, option.Detail = i18n.T("vote.desk.rule_of_kind"), i18n.Join("\n", translatePhrase(v.form.Template.Threshold()), translatePhrase(v.form.Template.RuleCitation()))
+		option.Label, option.Detail = i18n.T("vote.desk.rule_of_kind"), translatePhrase(v.form.Template.Threshold())
+		if !v.secretaryPanel.view.LacksBody { // the law is about the decisions of a body
+			option.Detail = i18n.Join("\n", option.Detail, translatePhrase(v.form.Template.RuleCitation()))
+		}
 		return option
 	}
 	own := v.secretaryPanel.committeeRules().CustomRules

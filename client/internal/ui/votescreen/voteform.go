@@ -129,8 +129,12 @@ func (v *voteForm) buildBody() fyne.CanvasObject {
 		objects = append(objects, pane.EqualColumnsOrStack(24, 300, v.modeSection(), v.methodSection()))
 	}
 
-	if v.secretaryPanel.view.LacksBody && v.form.EffectiveKind() != meeting.Procedural {
+	switch view := v.secretaryPanel.view; {
+	case v.form.EffectiveKind() == meeting.Procedural:
+	case view.LacksBody:
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("vote.without_body"), "", nil))
+	case view.LacksMemberList:
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("vote.without_member_list"), "", nil))
 	}
 
 	objects = append(objects, widget.Divider())

@@ -144,6 +144,9 @@ func (s MeetingData) matterPart(v record.Vote) decree30.Block {
 		}
 		outcome = strings.Join(rounds, ". ")
 	}
+	if rule := v.Result.Rule; rule.WithoutBody {
+		outcome += ". " + rule.SourcePhrase().Render(s.translate)
+	}
 	part := paragraphPart("vote "+string(v.ID), voteIntro(v)+" "+outcome+".")
 	if len(v.Plan.Poll.Grades) > 0 { // the sentence has no figures
 		part.Blocks = append(part.Blocks, gradesTable(s.voteReportFor(v), true))

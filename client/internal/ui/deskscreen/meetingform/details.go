@@ -61,8 +61,8 @@ func (d *DetailsForms) Open() {
 	x.addOrganizerFields(d.forms.services.RoomAdmin.Org(), d.meeting.View.Form, false, d.meeting.View.IsUnitDraft)
 	e := &meetingedit.FormEditTracker[admin.MeetingForm]{Session: d.meeting, BaseValue: d.meeting.View.Form, Merge: mergeMeeting, Equal: sameMeeting,
 		Current: func() (admin.MeetingForm, bool) { return d.meeting.View.Form, d.meeting.View.Exists },
-		Set: func(_, want admin.MeetingForm) error {
-			return d.meeting.Submit(meeting.Describe{Description: want.Description()})
+		Set: func(current, want admin.MeetingForm) error {
+			return d.meeting.Submit(meeting.Describe{Description: want.Description(), WithoutBody: want.Body == "" && current.Body != ""})
 		},
 		Describe: func() string { return i18n.T("desk.did_details") }}
 	x.form.Autosave = func() error { return e.Save(x.readValidValues(e.BaseValue)) }

@@ -32,6 +32,7 @@ type meetingFields struct {
 	lastDay, endTime    *form.Input
 	formOfAddress       *form.OptionGroup
 	body                *deskui.IDDropDown[org.BodyID]
+	isBodyCleared       bool // by the user; the drop-down is also empty for a body that it does not list
 	hostUnit            *deskui.IDDropDown[org.UnitID]
 	conflicts           *pane.Component // see watchConflicts
 }
@@ -133,7 +134,10 @@ func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string)
 // not report inconsistent start and end times; that happens only when the form is closed.
 func (x *meetingFields) readValidValues(base admin.MeetingForm) admin.MeetingForm {
 	m := admin.MeetingForm{Title: x.title.ValueOr(base.Title), Kind: x.kind.ValueOr(base.Kind), Place: x.place.ValueOr(base.Place), FormOfAddress: formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)],
-		Starts: base.Starts, Ends: base.Ends, Body: cmp.Or(x.body.Selected(), base.Body), HostUnit: cmp.Or(x.hostUnit.Selected(), base.HostUnit)}
+		Starts: base.Starts, Ends: base.Ends, Body: x.body.Selected(), HostUnit: cmp.Or(x.hostUnit.Selected(), base.HostUnit)}
+	if m.Body == "" && !x.isBodyCleared {
+		m.Body = base.Body
+	}
 	for _, in := range []*form.Input{x.firstDay, x.startTime, x.lastDay, x.endTime} {
 		if in.ErrorText() != "" {
 			return m

@@ -31,18 +31,15 @@ func proposedOrganizers(v admin.OrgView) admin.MeetingForm {
 	return admin.MeetingForm{Body: body.ID, HostUnit: body.Unit}
 }
 
-// addOrganizerFields creates the drop-downs for the body and the host unit. Once a meeting has one, it can only be
-// replaced, so the empty option is offered only if mayClear is set or the value is empty.
+// addOrganizerFields creates the drop-downs for the body and the host unit. Once a meeting has a host unit, it can only be
+// replaced, so its empty option is offered only if mayClear is set or the value is empty.
 // In a unit's draft, only the units that the user administers and their bodies are offered, and a unit is required.
 func (x *meetingFields) addOrganizerFields(v admin.OrgView, m admin.MeetingForm, mayClear, isUnitDraft bool) {
 	structure := v.Room.Org
 	isLimited := isUnitDraft && !v.Room.People[v.Me.Person].IsSecretary() && structure.AdministersAny(v.Me.Person)
 	isForeign := func(unit org.UnitID) bool { return isLimited && !structure.Administers(v.Me.Person, unit) }
-	var bodies []org.BodyID
+	bodies := []org.BodyID{""}
 	var units []org.UnitID
-	if mayClear || structure.Bodies[m.Body].ID == "" {
-		bodies = append(bodies, "")
-	}
 	if mayClear || structure.Units[m.HostUnit].ID == "" {
 		units = append(units, "")
 	}
@@ -62,6 +59,7 @@ func (x *meetingFields) addOrganizerFields(v admin.OrgView, m admin.MeetingForm,
 	x.hostUnit = deskui.NewIDDropDown(i18n.T("units.host"), units, m.HostUnit, deskui.UnitOption(structure, none))
 	wasCouncil := structure.Bodies[m.Body].IsCouncil
 	x.hostUnit.OnChanged, x.body.OnChanged = x.form.ScheduleAutosave, func() {
+		x.isBodyCleared = x.body.Selected() == ""
 		if unit := structure.Bodies[x.body.Selected()].Unit; unit != "" {
 			x.hostUnit.Select(unit)
 		}

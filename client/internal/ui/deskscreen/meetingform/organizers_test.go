@@ -32,6 +32,27 @@ func TestChoosingABodyProposesItsUnit(t *testing.T) {
 	suite.TakeScreenshot(t, "details-with-body", desktest.FakeWithUnits, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.Open() })
 }
 
+func TestOnlyTheUserRemovesTheBody(t *testing.T) {
+	suite.RunWithFake(t, desktest.FakeWithUnits(), desktest.WideWindowSize, func(b harness) {
+		base := admin.MeetingForm{Title: "Hội ý", Body: "committee"}
+		x := newMeetingFields(b.UI.forms, "m", base)
+		x.form.Open("", i18n.T("common.done"), x.objects()...)
+
+		unlisted := admin.MeetingForm{Title: "Hội ý", Body: "created meanwhile"}
+		x.applyRemoteChanges(base, unlisted)
+		if got := x.readValidValues(unlisted).Body; got != unlisted.Body {
+			t.Errorf("after a colleague's change, the body is %q", got)
+		}
+
+		x.applyRemoteChanges(admin.MeetingForm{}, base)
+		b.OpenDropDown(i18n.T("bodies.title"))
+		b.PickOption(i18n.T("bodies.none_meets"))
+		if got := x.readValidValues(base).Body; got != "" {
+			t.Errorf("after the user removed it, the body is %q", got)
+		}
+	})
+}
+
 func TestNewMeetingProposesTheCommittee(t *testing.T) {
 	v := desktest.FakeWithUnits().Units
 	v.Room.Org.Bodies = map[org.BodyID]org.Body{
