@@ -23,7 +23,8 @@ type Generated struct {
 
 // FindAdditions returns the lines of the result's pages that have words or numbers which source lacks, in the order of the
 // pages. Like [Compare], it counts repetitions. It ignores single letters, numbers that may count pages or list items, and
-// words that the layout has split or joined. Digits in front of a figure of the source are reported even with AnyFigure.
+// words that the layout has split or joined. Digits in front of a figure of the source are reported even with AnyFigure,
+// and so are figures that were joined across a line break or tab.
 func FindAdditions(source []Passage, generated Generated, pages []string) []Difference {
 	finder := newAdditionFinder(source, generated, pages)
 
@@ -60,6 +61,7 @@ type additionFinder struct {
 	pairs       map[string]bool // the keys of neighbours in the source, joined by a space
 	noteStarts  map[string]bool // the first keys of notes
 	isGenerated map[string]bool
+	isSeparated map[string]bool    // figures that only a line break or tab separates from another figure
 	wholes      *suffixarray.Index // of the keys that the result may have in pieces
 }
 
@@ -72,6 +74,7 @@ func newAdditionFinder(source []Passage, generated Generated, pages []string) *a
 		pairs:       map[string]bool{},
 		noteStarts:  map[string]bool{},
 		isGenerated: map[string]bool{},
+		isSeparated: findSeparatedFigures(source),
 	}
 	for _, page := range pages {
 		for _, t := range tokenize(page) {
@@ -111,6 +114,34 @@ func newAdditionFinder(source []Passage, generated Generated, pages []string) *a
 	return f
 }
 
+// findSeparatedFigures returns the keys of the figures that face each other across a line break or tab.
+func findSeparatedFigures(source []Passage) map[string]bool {
+	keys := map[string]bool{}
+	for _, p := range source {
+		before := ""
+		for line := range strings.FieldsFuncSeq(p.Text, func(r rune) bool { return r == '\n' || r == '\t' }) {
+			tokens := tokenize(line)
+			if len(tokens) == 0 {
+				continue
+			}
+			if isFigure(before) && isFigure(tokens[0].key) {
+				keys[before] = true
+				keys[tokens[0].key] = true
+			}
+			before = tokens[len(tokens)-1].key
+		}
+	}
+	return keys
+}
+
+func isFigure(key string) bool {
+	first, _ := utf8.DecodeRuneInString(key)
+	return unicode.IsDigit(first)
+}
+
+// mayBeJoined reports whether the result lacks key as a word of its own, and may have it inside another without a warning.
+func (f *additionFinder) mayBeJoined(key string) bool { return f.isMissing(key) && !f.isSeparated[key] }
+
 func (f *additionFinder) isMissing(key string) bool { return f.surplus[key] < 0 }
 
 // isAdded reports whether t is an addition. before is the key of the token in front of it. Call it once for each token of
@@ -131,11 +162,17 @@ func (f *additionFinder) isAdded(before string, t token) bool {
 	if isPiece || f.isJoined(t.key) {
 		return false
 	}
-	first, _ := utf8.DecodeRuneInString(t.key)
-	if unicode.IsDigit(first) {
+	if isFigure(t.key) {
 		return f.isAddedFigure(t)
 	}
-	return !f.generated.AnyWord && utf8.RuneCountInString(t.key) > 1 && !romanNumeralPattern.MatchString(t.key)
+	return !f.generated.AnyWord && !f.isListLabel(t.key)
+}
+
+// isListLabel reports whether a word may count list items: a letter, a Roman numeral, or a doubled letter, which follows "z".
+func (f *additionFinder) isListLabel(key string) bool {
+	const letters = 26
+	isDoubled := len(key) == 2 && key[0] == key[1] && f.generated.MaxCounter > letters
+	return utf8.RuneCountInString(key) == 1 || isDoubled || romanNumeralPattern.MatchString(key)
 }
 
 var (
@@ -157,7 +194,7 @@ func (f *additionFinder) isJoined(key string) bool {
 		for to := from + 1; to <= len(key) && isBoundary[from]; to++ {
 			part := key[from:to]
 			isGeneratedWord := f.isGenerated[part] && !unicode.IsDigit(rune(part[0]))
-			isBoundary[to] = isBoundary[to] || f.isMissing(part) || isGeneratedWord
+			isBoundary[to] = isBoundary[to] || f.mayBeJoined(part) || isGeneratedWord
 		}
 	}
 	return isBoundary[len(key)]
@@ -171,7 +208,7 @@ func (f *additionFinder) isAddedFigure(t token) bool {
 
 	for digits := 1; digits <= maxMarkDigits && digits < len(t.key); digits++ {
 		cut := len(t.key) - digits
-		endsWithMark := isCounter(t.key[cut:], f.generated.MaxNote) && f.isMissing(t.key[:cut])
+		endsWithMark := isCounter(t.key[cut:], f.generated.MaxNote) && f.mayBeJoined(t.key[:cut])
 		startsWithMark := isCounter(t.key[:digits], f.generated.MaxNote) && f.noteStarts[t.key[digits:]]
 		if endsWithMark || startsWithMark {
 			return false

@@ -29,7 +29,7 @@ const (
 type Passage struct {
 	Place Place
 	Ref   string
-	Text  string
+	Text  string // a line break or tab is "\n" or "\t"
 }
 
 // Difference describes a passage with missing words or, if Place is Page, a line with added words. Each string has at

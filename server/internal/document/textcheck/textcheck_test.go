@@ -56,6 +56,10 @@ func TestFindAdditions(t *testing.T) {
 		{"list numbers", "thu|chi|vay", "IV. thu 2.11. chi đ) vay", Generated{MaxCounter: 11}, nil},
 		{"hyphenation and narrow cells", "international 1.234.567", "inter-\nnational 1.234.\n567", Generated{}, nil},
 		{"cells that touch", "tổng|cộng|15|2027", "tổngcộng 152027", Generated{}, nil},
+		{"figures joined across a break", "Tổ 1\n20.000 đồng", "Tổ 120.000 đồng", Generated{}, []string{"1: 120.000"}},
+		{"although one could be a note mark", "20.000\t1 lượt", "20.0001 lượt", Generated{MaxNote: 1}, []string{"1: 20.0001"}},
+		{"list labels after z", "thu|chi", "aa) thu bb) chi", Generated{MaxCounter: 28}, nil},
+		{"doubled letter without a long list", "thu", "aa thu", Generated{MaxCounter: 3}, []string{"1: aa"}},
 		{"note mark and decimals", "năm 2027|40", "năm 20271 40,00", Generated{MaxNote: 1}, nil},
 	} {
 		var source []Passage

@@ -10,14 +10,14 @@ import (
 type contentControl struct {
 	from       int        // where the markup starts that is not content: the element, or the end tag of its content
 	markup     []textEdit // deletes the markup before the content
-	isList     bool
 	namespaces []xml.Attr // declared by that markup
 }
 
-// unwrapListControls replaces each drop-down list and combo box by its content, which is the chosen entry or the
-// placeholder. LibreOffice 7.4 may put the value of a list's first entry in front of the next paragraph or cell.
-func unwrapListControls(data []byte) []byte {
-	if !bytes.Contains(data, []byte("dropDownList")) && !bytes.Contains(data, []byte("comboBox")) {
+// unwrapContentControls replaces each content control by its content, which is what Word last showed: the text, the chosen
+// entry or the placeholder. LibreOffice 7.4 drops the line breaks in a control, and may put the value of a list's first
+// entry in front of the next paragraph or cell.
+func unwrapContentControls(data []byte) []byte {
+	if !bytes.Contains(data, []byte("sdt")) {
 		return data
 	}
 
@@ -42,11 +42,9 @@ func unwrapListControls(data []byte) []byte {
 			return
 		}
 		open = open[:len(open)-1]
-		if control.isList {
-			editor.edits = append(editor.edits, control.markup...)
-			editor.replace(control.from, e.to, "")
-			namespaces = append(namespaces, control.namespaces...)
-		}
+		editor.edits = append(editor.edits, control.markup...)
+		editor.replace(control.from, e.to, "")
+		namespaces = append(namespaces, control.namespaces...)
 	})
 	if !isParsed {
 		return data
@@ -64,8 +62,6 @@ func (c *contentControl) visit(e xmlToken) {
 		return
 	}
 	switch e.start.Name.Local {
-	case "dropDownList", "comboBox":
-		c.isList = true
 	case "sdtContent":
 		c.markup = append(c.markup, textEdit{from: c.from, to: e.to})
 		c.namespaces = append(c.namespaces, namespaceDeclarations(e)...)

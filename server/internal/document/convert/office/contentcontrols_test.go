@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"phonghop/server/internal/document/textcheck"
 )
 
 const feeListXML = `<w:dropDownList><w:listItem w:displayText="Xe máy" w:value="1"/>` +
@@ -22,7 +24,7 @@ func feeFormXML() string {
 		controlXML(feeListXML, textParagraph("Ô tô")) + textParagraph("20.000 đồng một lượt")
 }
 
-func TestListControlsAreReplacedByTheirContent(t *testing.T) {
+func TestContentControlsAreReplacedByTheirContent(t *testing.T) {
 	list := func(content string) string { return controlXML(feeListXML, content) }
 	text := func(content string) string { return controlXML("<w:text/>", content) }
 	for _, c := range []struct{ name, from, want string }{
@@ -30,14 +32,15 @@ func TestListControlsAreReplacedByTheirContent(t *testing.T) {
 		{"inline", "<w:p>" + list("<w:r/>") + "</w:p>", "<w:p><w:r/></w:p>"},
 		{"row and cell", list("<w:tr>" + list("<w:tc/>") + "</w:tr>"), "<w:tr><w:tc/></w:tr>"},
 		{"placeholder of a combo box", controlXML("<w:showingPlcHdr/><w:comboBox/>", "<w:r/>"), "<w:r/>"},
-		{"in another control", text(list("<w:r/>")), text("<w:r/>")},
-		{"around another control", list(text("<w:r/>")), text("<w:r/>")},
+		{"in another control", text(list("<w:r/>")), "<w:r/>"},
+		{"around another control", list(text("<w:r/>")), "<w:r/>"},
+		{"picture", controlXML("<w:picture/>", "<w:r><w:drawing/></w:r>"), "<w:r><w:drawing/></w:r>"},
 		{"text box", "<w:txbxContent>" + list("<w:p/>") + "</w:txbxContent>", "<w:txbxContent><w:p/></w:txbxContent>"},
 		{"empty", "<w:sdt><w:sdtPr><w:comboBox/></w:sdtPr><w:sdtEndPr/><w:sdtContent/></w:sdt><w:p/>", "<w:p/>"},
 		{"without content", "<w:sdt><w:sdtPr><w:comboBox/></w:sdtPr></w:sdt><w:p/>", "<w:p/>"},
 		{"own namespace", `<a>` + strings.Replace(list("<x:r/>"), "<w:sdt>", `<w:sdt xmlns:x="y">`, 1) + "</a>", `<a xmlns:x="y"><x:r/></a>`},
 	} {
-		got := string(unwrapListControls([]byte(c.from)))
+		got := string(unwrapContentControls([]byte(c.from)))
 		if got != c.want {
 			t.Errorf("%s: got %s, want %s", c.name, got, c.want)
 		}
@@ -55,7 +58,7 @@ func TestEveryWordPartWithTextIsRepaired(t *testing.T) {
 	}
 }
 
-// formSamples returns Word files with list controls, and with text that LibreOffice generates.
+// formSamples returns Word files with content controls, and with text that LibreOffice generates.
 func formSamples(t *testing.T) []officeSample {
 	t.Helper()
 	cell := func(text string) string { return "<w:tc>" + textParagraph(text) + "</w:tc>" }
@@ -82,7 +85,25 @@ func formSamples(t *testing.T) []officeSample {
 	generated := writeDocxWithParts(t, item+item+note+table(rows)+section,
 		part("header1", "hdr", header), part("numbering", "numbering", numbering), part("footnotes", "footnotes", noteText))
 
+	const multiLine = `<w:text w:multiLine="1"/>`
+	lines := `<w:r><w:t>Tổ 1</w:t><w:br/><w:t>20.000 đồng</w:t></w:r>`
+	tabbed := `<w:r><w:t>Tổ 1</w:t><w:tab/><w:t>20.000 đồng</w:t></w:r>`
+	separated := func(name, body string) officeSample {
+		file := writeDocx(t, body+textParagraph("Hết"))
+		return officeSample{name: "Word: " + name, file: file, wantPages: 1, wantTexts: []string{"Tổ 1 20.000 đồng"}}
+	}
+	checkBox := `<w14:checkbox xmlns:w14="http://schemas.microsoft.com/office/word/2010/wordml"><w14:checked w14:val="1"/></w14:checkbox>`
+	contents := `<w:docPartObj><w:docPartGallery w:val="Table of Contents"/></w:docPartObj>`
+	otherKinds := controlXML(contents, paragraph(complexWordFieldXML("TOC", "Phần một 7"))) +
+		paragraph(controlXML(checkBox, plainTextRunXML("☒"))+plainTextRunXML(" Đồng ý"))
+
 	return []officeSample{
+		separated("a break in an inline control", paragraph(plainTextRunXML("Nơi: ")+controlXML(multiLine, lines))),
+		separated("a break in a paragraph control", controlXML(multiLine, paragraph(lines))),
+		separated("a break in a cell control", table("<w:tr>"+cell("Phí")+controlXML(multiLine, "<w:tc>"+paragraph(lines)+"</w:tc>")+"</w:tr>")),
+		separated("a break in a rich text control", controlXML("", paragraph(lines))),
+		separated("a tab in a control", controlXML("<w:text/>", paragraph(tabbed))),
+		{name: "Word: contents and a check box", file: writeDocx(t, otherKinds), wantPages: 1, wantTexts: []string{"Phần một 7 ☒ Đồng ý"}},
 		{name: "Word: a drop-down list", file: writeDocx(t, feeFormXML()), wantPages: 1, wantTexts: []string{"Ô tô 20.000 đồng"}},
 		{name: "Word: a combo box cell", file: writeDocx(t, number+table(listCell)), wantPages: 1, wantTexts: []string{"loại xe 30.000"}},
 		{name: "Word: text that is hidden on the web", file: writeDocx(t, webHidden), wantPages: 1, wantTexts: []string{"Xã không thu phí"}},
@@ -109,4 +130,14 @@ func TestFigureThatLibreOfficeChangesIsReported(t *testing.T) {
 		t.Skip("this version of LibreOffice converts the form correctly")
 	}
 	checkLosses(t, r.result(), []string{"added: 120.000"})
+}
+
+func TestFiguresThatMergeAcrossABreakOrTabAreReported(t *testing.T) {
+	for _, separator := range []string{"br", "cr", "tab"} {
+		file := writeDocx(t, paragraph("<w:r><w:t>Tổ 1</w:t><w:"+separator+"/><w:t>20.000 đồng</w:t></w:r>"))
+		got := textcheck.FindAdditions(readSourceText(file, docx), textcheck.Generated{}, []string{"Tổ 120.000 đồng"})
+		if len(got) != 1 || got[0].Words != "120.000" {
+			t.Errorf("%s: got %v", separator, got)
+		}
+	}
 }

@@ -214,7 +214,7 @@ func wordEditors(s wordStyles, name fileNameField, decoder *textDecoder) func(pa
 			return setThemeFonts(s.themeFonts)
 		case path.Dir(part) == "word" && path.Ext(part) == ".xml":
 			return func(data []byte) []byte {
-				data = unwrapListControls(data)
+				data = unwrapContentControls(data)
 				data = showWebHiddenText(data)
 				data = convertWordFieldsToText(data, name)
 				return transcode(data)

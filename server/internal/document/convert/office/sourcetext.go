@@ -106,7 +106,9 @@ func (r *passageReader) visit(e xmlToken) {
 		switch e.start.Name.Local {
 		case "p":
 			r.endPassage()
-		case "br", "cr", "tab", "ptab", "sym", "noBreakHyphen", "footnoteReference", "endnoteReference", "fld", "fldChar", "fldSimple":
+		case "br", "cr", "tab", "ptab":
+			r.text.WriteByte('\n')
+		case "sym", "noBreakHyphen", "footnoteReference", "endnoteReference", "fld", "fldChar", "fldSimple":
 			r.text.WriteByte(' ')
 		}
 	case e.endTagName != "":
@@ -273,7 +275,7 @@ func readPresentationText(z *zip.Reader) []textcheck.Passage {
 	// Authors leave copies of a text box on top of each other, and the PDF's text has their words once.
 	seen := map[textcheck.Passage]bool{}
 	return slices.DeleteFunc(r.passages, func(p textcheck.Passage) bool {
-		isCopy := seen[p] && strings.Contains(strings.TrimSpace(p.Text), " ")
+		isCopy := seen[p] && strings.ContainsAny(strings.TrimSpace(p.Text), " \n")
 		seen[p] = true
 		return isCopy
 	})
