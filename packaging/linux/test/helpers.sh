@@ -171,10 +171,12 @@ restore_by_sheet() {
     mapfile -t commands < <(sed -n 's/^     \(sudo .*\)/\1/p' /test/sheet)
     expect_equal ${#commands[@]} 4
     for command in "${commands[@]}"; do
-        # script provides a terminal, in which restore asks for the key and for a confirmation.
-        type_answers "$command" | run script --quiet --return --command "${command/BACKUPS/$backups}" /dev/null
+        run_in_terminal "${command/BACKUPS/$backups}"
     done
 }
+
+# run_in_terminal COMMAND provides a terminal, in which restore asks for the key and for a confirmation.
+run_in_terminal() { type_answers "$1" | run script --quiet --return --command "$1" /dev/null; }
 
 type_answers() { # type_answers COMMAND
     [[ $1 == *' restore '* ]] || return 0

@@ -338,6 +338,30 @@ scenario_upgrade_after_old_recovery_sheet() {
     back_up
 }
 
+# scenario_downgrade runs the commands of the guide.
+scenario_downgrade() {
+    local commands command
+    install_deb old
+    start_old_room
+    phonghop-server backup-key show >/test/sheet
+    check_upgrade install_deb new
+
+    mapfile -t commands < <(sed -n '/^## Go back to 0.1.0/,/^## /s/^       \(sudo .*\)/\1/p' /test/linux-service.md)
+    expect_equal ${#commands[@]} 7
+    for command in "${commands[@]}"; do
+        run_in_terminal "cd /test/old && $command"
+        [[ $command != *'dpkg -i'* ]] || wait_for curl http://127.0.0.1:8443
+    done
+    wait_for_room
+    sign_in
+    expect cmp /usr/bin/phonghop-server /test/old/phonghop-server
+    expect test -s $data.newer/phonghop.db
+    expect_same_room
+    back_up
+
+    check_upgrade install_deb new
+}
+
 run_install_script() { # run_install_script old|new
     printf 'Phòng họp số 2\nTrần Thị Thu Vân\n480263\n' | run "/test/$1/install.sh"
 }
