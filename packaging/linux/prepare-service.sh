@@ -121,7 +121,12 @@ create_user() {
 keep_database_identity() {
     [ -f "$data/phonghop.lock" ] && [ -f "$data/phonghop.db" ] || return 0
     changed=$(stat -c %.9Z "$data/phonghop.db" | tr -cd 0-9)
-    sed -i "2s/ $changed / 0 /" "$data/phonghop.lock"
+
+    # The folder's owner may have created links, so neither dd follows one.
+    lock=$(dd if="$data/phonghop.lock" iflag=nofollow,nonblock bs=4096 count=1 status=none) || return 0
+    rm -f "$data/phonghop.lock.new"
+    printf '%s\n' "$lock" | sed "2s/ $changed / 0 /" | (umask 077 && dd of="$data/phonghop.lock.new" conv=excl status=none)
+    mv -T "$data/phonghop.lock.new" "$data/phonghop.lock"
 }
 
 # Needed after a restore by root, and if the ID of the dynamic user could not be kept. The data folder itself comes

@@ -362,6 +362,19 @@ scenario_downgrade() {
     check_upgrade install_deb new
 }
 
+# The service's user may put links into the data folder.
+scenario_planted_link() {
+    install_deb new
+    set_up_room
+    run systemctl stop phonghop
+    (umask 077 && echo 'only for root' >/srv/secret)
+    ln -sf /srv/secret $data/phonghop.lock
+    chown nobody $data
+    run /usr/lib/phonghop/prepare-service.sh
+    expect_not runuser -u phonghop -- grep -rqs 'only for root' $data
+    expect_equal "$(stat -c %U /srv/secret) $(cat /srv/secret)" 'root only for root'
+}
+
 run_install_script() { # run_install_script old|new
     printf 'Phòng họp số 2\nTrần Thị Thu Vân\n480263\n' | run "/test/$1/install.sh"
 }

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/server/internal/ops/fileowner"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -77,7 +78,7 @@ func (s *Services) AnswerUnlockRequest(ctx context.Context, dir string) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(dir, UnlockResultFile), data, 0o600)
+	return fileowner.WriteFile(filepath.Join(dir, UnlockResultFile), data)
 }
 
 // unlockAdministrator unlocks an administrator's account, removes its second factor and sets a temporary PIN.

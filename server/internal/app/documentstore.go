@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/document"
+	"phonghop/server/internal/ops/fileowner"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/store/blob/s3"
 	"phonghop/server/internal/store/postgres"
@@ -152,7 +153,7 @@ func openLocalOrS3Store(ctx context.Context, location RoomStorageLocation, room 
 	if !known {
 		// Create the documents directory even if it stays empty, because the code that backs up or copies a data folder
 		// expects it.
-		err = errors.Join(os.MkdirAll(filepath.Join(location.Dir, "documents"), 0o700), os.WriteFile(marker, nil, 0o600))
+		err = errors.Join(os.MkdirAll(filepath.Join(location.Dir, "documents"), 0o700), fileowner.WriteFile(marker, nil))
 	}
 	return files, err
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/pki"
+	"phonghop/server/internal/ops/fileowner"
 )
 
 // In a cluster, the room's TLS keys are also stored in the database. Every node can then present the same keys to the
@@ -44,7 +45,7 @@ func (h *postgresDB) restoreKeys(ctx context.Context, folder string) error {
 		return err
 	}
 	for name, data := range files {
-		if err := os.WriteFile(filepath.Join(h.keysDir, filepath.Base(name)), data, 0o600); err != nil {
+		if err := fileowner.WriteFile(filepath.Join(h.keysDir, filepath.Base(name)), data); err != nil {
 			return err
 		}
 	}

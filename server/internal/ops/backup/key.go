@@ -267,7 +267,7 @@ func overwriteAndRemove(path string) error {
 	if err := atomicfile.SyncDir(filepath.Dir(path)); err != nil {
 		return errors.Join(err, os.Rename(renamed, path))
 	}
-	f, err := os.OpenFile(renamed, os.O_WRONLY, 0) //nolint:gosec // in the data folder
+	f, err := fileowner.OpenFile(renamed, os.O_WRONLY)
 	if err == nil {
 		_, err = f.Write(make([]byte, 512))
 		err = errors.Join(err, f.Sync(), f.Close())

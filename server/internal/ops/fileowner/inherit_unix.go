@@ -64,3 +64,10 @@ func ownerOf(root *os.Root, name string) (uid, gid int, err error) {
 	}
 	return int(stat.Uid), int(stat.Gid), nil
 }
+
+func noFollowFlag() int {
+	if os.Geteuid() != 0 {
+		return 0
+	}
+	return syscall.O_NOFOLLOW
+}

@@ -16,6 +16,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"phonghop/server/internal/ops/fileowner"
 )
 
 // Limits on stored partial uploads.
@@ -102,7 +104,7 @@ func (s *Store) ResumeUpload(ctx context.Context, key string, from, size int64, 
 	}
 	defer unlock()
 	s.removeStalePartialUploads(s.partialUploadPath(key))
-	f, err := os.OpenFile(s.partialUploadPath(key), os.O_RDWR|os.O_CREATE, 0o600)
+	f, err := fileowner.OpenFile(s.partialUploadPath(key), os.O_RDWR|os.O_CREATE)
 	if err != nil {
 		return HashAndSize{}, wrapIOError("create partial upload", err)
 	}

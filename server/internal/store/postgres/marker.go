@@ -7,6 +7,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"phonghop/server/internal/ops/fileowner"
 )
 
 // markerFileName is a file in the data directory of a room stored in PostgreSQL. It contains the room ID.
@@ -46,5 +48,5 @@ func WriteRoomMarkerFile(dir, id string) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return fmt.Errorf("create data directory: %w", err)
 	}
-	return os.WriteFile(filepath.Join(dir, markerFileName), []byte(id+"\n"), 0o600)
+	return fileowner.WriteFile(filepath.Join(dir, markerFileName), []byte(id+"\n"))
 }

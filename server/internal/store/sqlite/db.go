@@ -22,6 +22,7 @@ import (
 
 	"modernc.org/sqlite"
 
+	"phonghop/server/internal/ops/fileowner"
 	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/shared/atomicfile"
 )
@@ -265,7 +266,7 @@ func createDir(dir string) error {
 
 // createFile creates the database file with owner-only permissions. SQLite copies them to the -wal and -shm files.
 func createFile(path string) error {
-	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
+	f, err := fileowner.OpenFile(path, os.O_RDWR|os.O_CREATE)
 	if err != nil {
 		return err
 	}

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+
+	"phonghop/server/internal/ops/fileowner"
 )
 
 // lockFileName is the file whose lock protects the whole data directory. The OS releases the lock when the process
@@ -27,7 +29,7 @@ type dirLock struct {
 
 // lockDir locks a data directory, or returns ErrLocked without waiting.
 func lockDir(dir string) (*dirLock, error) {
-	f, err := os.OpenFile(filepath.Join(dir, lockFileName), os.O_RDWR|os.O_CREATE, 0o600)
+	f, err := fileowner.OpenFile(filepath.Join(dir, lockFileName), os.O_RDWR|os.O_CREATE)
 	if err != nil {
 		return nil, fmt.Errorf("lock the data folder: %w", wrapDiskFull(err))
 	}

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"phonghop/server/internal/ops/fileowner"
 	"phonghop/server/internal/store/blob"
 )
 
@@ -40,7 +41,7 @@ func (db *DB) preallocateWAL(ctx context.Context, frames int) {
 	if free, _, ok := blob.DiskSpace(filepath.Dir(name)); !ok || free < preallocMinFreeBytes {
 		return
 	}
-	f, err := os.OpenFile(name, os.O_WRONLY, 0) //nolint:gosec // the database's WAL
+	f, err := fileowner.OpenFile(name, os.O_WRONLY)
 	if err != nil {
 		return
 	}

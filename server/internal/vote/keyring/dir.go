@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"regexp"
 
+	"phonghop/server/internal/ops/fileowner"
 	"phonghop/shared/atomicfile"
 )
 
@@ -73,7 +74,7 @@ func (f keyDir) destroy(name string) error {
 }
 
 func (f keyDir) write(name string, flag int, data []byte) error {
-	file, err := os.OpenFile(filepath.Join(string(f), name), os.O_WRONLY|flag, 0o600)
+	file, err := fileowner.OpenFile(filepath.Join(string(f), name), os.O_WRONLY|flag)
 	if err != nil {
 		return err
 	}
