@@ -3,6 +3,7 @@ package app
 import (
 	"context"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"phonghop/server/internal/auth/audit"
@@ -24,6 +25,40 @@ func openClock(ctx context.Context, deps Dependencies) (*roomclock.Clock, error)
 		deps.ClockSource = roomclock.Host()
 	}
 	return roomclock.Open(ctx, deps.ClockSource, withoutBackup{Store: deps.KV}, deps.Logger)
+}
+
+// maxClockReadingDelay is the longest query whose reading of the database's time replaces an earlier one.
+const maxClockReadingDelay = time.Second
+
+// databaseClock follows the clock of a cluster's database, so that all nodes agree on the time even if their own clocks
+// are wrong. Between readings it advances with the monotonic clock. It is safe for concurrent use.
+type databaseClock struct {
+	last atomic.Pointer[clockReading]
+}
+
+type clockReading struct {
+	databaseTime time.Time
+	receivedAt   time.Time // has a monotonic reading
+}
+
+// synchronize takes a new reading. It must succeed once before now is called.
+func (c *databaseClock) synchronize(ctx context.Context, read func(context.Context) (time.Time, error)) error {
+	sentAt := time.Now()
+	databaseTime, err := read(ctx)
+	if err != nil {
+		return err
+	}
+
+	receivedAt := time.Now()
+	if receivedAt.Sub(sentAt) <= maxClockReadingDelay || c.last.Load() == nil {
+		c.last.Store(&clockReading{databaseTime: databaseTime, receivedAt: receivedAt})
+	}
+	return nil
+}
+
+func (c *databaseClock) now() time.Time {
+	last := c.last.Load()
+	return last.databaseTime.Add(time.Since(last.receivedAt))
 }
 
 // withoutBackup saves the files whose names start with prefix without causing a backup. It is for those that an idle server

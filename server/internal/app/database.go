@@ -95,7 +95,13 @@ func openDatabase(ctx context.Context, location RoomStorageLocation) (database, 
 		deps.Ballots = ballotStore
 	}
 	if c := location.Room.SharedDirectory; c != nil {
-		deps.Accounts, deps.Mail, deps.Directory = c.Accounts(), c.MailQueue(deps.Mail), &directory{SharedDirectory: c}
+		shared := &directory{SharedDirectory: c}
+		if err := shared.clock.synchronize(ctx, c.DatabaseTime); err != nil {
+			return nil, Dependencies{}, errors.Join(err, pg.Close())
+		}
+		deps.Accounts = c.Accounts()
+		deps.Mail = c.MailQueue(deps.Mail)
+		deps.Directory = shared
 	}
 	return pg, deps, nil
 }

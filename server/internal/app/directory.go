@@ -34,10 +34,12 @@ type Directory interface {
 	// AdmitGuest registers such a person as a guest here and returns their details from the home room. It returns false if
 	// the person is gone.
 	AdmitGuest(ctx context.Context, person roster.PersonID) (roster.Person, bool, error)
-	// Refresh reloads the meetings and requests of other rooms and reports whether they changed.
+	// Refresh reloads the meetings and requests of other rooms and reports whether they changed. It also synchronizes Now.
 	Refresh(ctx context.Context) (changed bool, err error)
 	// PublishRoom stores this room's ID, title and key fingerprint in the cluster, so that devices can find the room.
 	PublishRoom(ctx context.Context, id, title, fingerprint string) error
+	// Now returns the cluster's time, which is that of the database. It is for the state that all rooms share.
+	Now() time.Time
 }
 
 // ErrPersonIDTaken reports that a new person's ID belongs to someone in another room or to a removed person.
@@ -49,10 +51,19 @@ type directory struct {
 	conflictingPersonIDs sync.Map // set of person IDs
 	remoteMeetings       atomic.Pointer[[]postgres.RemoteMeeting]
 	requests             atomic.Pointer[[]postgres.RoomRequest]
+	clock                databaseClock
 }
+
+// Now implements Directory.
+func (d *directory) Now() time.Time { return d.clock.now() }
 
 // Refresh implements Directory.
 func (d *directory) Refresh(ctx context.Context) (changed bool, err error) {
+	err = d.clock.synchronize(ctx, d.DatabaseTime)
+	if err != nil {
+		return false, err
+	}
+
 	now, err := d.SharedDirectory.RemoteMeetings(ctx)
 	if err != nil {
 		return false, err // keep the last known list

@@ -72,6 +72,10 @@ var routesForOwnAccount = []string{
 	"POST /read/sign-in", "POST /read/sign-out",
 }
 
+// routesForRoomClock name nobody, but would reach all credentials if those were measured by the room's clock. The tests
+// in sharedclock_test.go check that they are not.
+var routesForRoomClock = []string{"PUT /v1/clock"}
+
 // routesWithoutCredentials change only the data of their own room.
 var routesWithoutCredentials = []string{
 	"PUT /v1/security", "PUT /v1/identity-provider", "POST /v1/identity-provider/check", "POST /read/{meeting}/check-in",
@@ -81,7 +85,7 @@ var routesWithoutCredentials = []string{
 var pathsWithoutCredentials = []string{
 	"/v1/meetings", "/api/v1/meetings", "/v1/documents", "/v1/uploads", "/v1/ballots", "/v1/erasures", "/v1/recalls", "/v1/templates",
 	"/v1/exports", "/v1/export-approvals", "/v1/room", "/v1/lists", "/v1/emblem", "/v1/groups", "/v1/halls", "/v1/rules", "/v1/days-off",
-	"/v1/organization", "/v1/clock", "/v1/mail", "/v1/backups", "/v1/recovery-sheet", "/v1/audit", "/v1/independent-lan",
+	"/v1/organization", "/v1/mail", "/v1/backups", "/v1/recovery-sheet", "/v1/audit", "/v1/independent-lan",
 	"/v1/service-accounts", "/v1/webhooks", "/v1/signature-trust", "/v1/timestamp-server", "/v1/signing-certificates", "/v1/sign-service",
 	"/certificate", "/installers",
 }
@@ -95,7 +99,7 @@ func TestEveryRouteIsClassifiedForGuests(t *testing.T) { // [H40b]
 			isHarmless = isHarmless || strings.HasPrefix(path+"/", prefix+"/")
 		}
 		isTried := slices.ContainsFunc(guestAttempts, func(a guestAttempt) bool { return a.route == pattern })
-		isListed := slices.Contains(routesForOwnAccount, pattern) || slices.Contains(routesWithoutCredentials, pattern)
+		isListed := slices.Contains(slices.Concat(routesForOwnAccount, routesForRoomClock, routesWithoutCredentials), pattern)
 		if !isHarmless && !isTried && !isListed {
 			t.Errorf("%s is not classified; if it can name another person's account, add it to guestAttempts", pattern)
 		}
@@ -139,12 +143,7 @@ func (h *testRoom) unlockFromConsole(person roster.PersonID) (result app.UnlockR
 }
 
 func TestOnlyTheHomeRoomChangesCredentials(t *testing.T) { // [H40b]
-	rooms := openTestRooms(t, "a", "b")
-	a := rooms[0]
-	b := rooms[1]
-	newPerson := protocol.CreatePersonRequest{Person: guest, PIN: testPIN}
-	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", newPerson, nil)
-	b.addGuest(a, "b", "p-lam")
+	a, b := openRoomsWithGuest(t)
 	token := a.signIn("p-lam")
 	before := a.credentialsOf(guest.ID)
 	checkUnchanged := func(what string) {

@@ -122,7 +122,7 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 	if err != nil {
 		return nil, fmt.Errorf("open the documents: %w", err)
 	}
-	accounts, err := account.New(account.Config{Store: deps.Accounts, Now: deps.Now, EarliestFor: clock.EarliestFor, Params: deps.HashParams, SecretKey: deps.SecretKey})
+	accounts, err := account.New(accountConfig(deps, clock))
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open the accounts: %w", err), docs.Close())
 	}
@@ -152,6 +152,19 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 		return nil, errors.Join(err, s.Close())
 	}
 	return s, nil
+}
+
+// accountConfig configures the account service. The accounts of a cluster are shared by all rooms, so they are measured by
+// the cluster's clock, which no room's administrator can set (SPEC [H40b]).
+func accountConfig(deps Dependencies, clock *roomclock.Clock) account.Config {
+	config := account.Config{Store: deps.Accounts, Params: deps.HashParams, SecretKey: deps.SecretKey}
+	if deps.Directory != nil {
+		config.Now = deps.Directory.Now
+		return config
+	}
+	config.Now = clock.Now
+	config.EarliestFor = clock.EarliestFor
+	return config
 }
 
 // Close stops the meetings and then the document service. No data is lost, because every change is stored before it is

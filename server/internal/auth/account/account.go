@@ -140,6 +140,7 @@ type Store interface {
 	// oldest ones.
 	AddSession(ctx context.Context, r StoredSession, secret string, limit int, now time.Time) (ended []StoredSession, err error)
 	// ShiftSessions adds by to the start and the expiry of the room's sessions that started from from to to, inclusive.
+	// A SharedStore changes nothing.
 	ShiftSessions(ctx context.Context, from, to time.Time, by time.Duration) error
 	// Session returns the session with the given token hash, or ErrNoSession if there is none. It also returns sessions
 	// that have expired or whose device must still erase its data.

@@ -38,7 +38,7 @@ func TestEveryAccountMethodIsClassified(t *testing.T) { // [H40b]
 		"SignIn", "SignInWithKey", "SignInWithRules", "SignOut", "Authenticate", "CheckSecret", "ChangeSecret", "ReplaceRecoveryCodes",
 		"CacheKey", "SaveIdleLock", "RecordUse", "SecretGenerationForSession",
 	}
-	readOnly := []string{"Details", "Sessions", "PINResets", "SecretGeneration", "IdleLock", "IsExpired", "AccountsUnderAttack"}
+	readOnly := []string{"Details", "Sessions", "PINResets", "SecretGeneration", "IdleLock", "IsExpired", "AccountsUnderAttack", "Now"}
 	ofTheRoom := []string{ // they concern the room's own clock, key, cache or wiring
 		"ShiftSessions", "ReencryptTOTP", "RevokeSessionsEndedElsewhere", "SetIdentityProvider", "OnRevoked", "OnPINGuessing",
 	}

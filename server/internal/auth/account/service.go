@@ -88,6 +88,10 @@ func New(c Config) (*Service, error) {
 	return s, nil
 }
 
+// Now returns the time by which sessions, rate limits and all other state of accounts are measured. In a cluster it is
+// not the room's time. Use it for every time that is stored with an account, or compared with such a time.
+func (s *Service) Now() time.Time { return s.now() }
+
 // OnRevoked registers f to be called with the ID of each session that ends early: by sign-out, revocation, the session
 // limit or a change of the secret. The session is already invalid when f is called. f must not block. Normal expiry is
 // not reported; see Session.ExpiresAt.

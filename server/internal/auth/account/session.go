@@ -49,7 +49,7 @@ func (s *Service) IsExpired(session Session) bool {
 }
 
 // ShiftSessions adds by to the times of the sessions that started from from to to, inclusive. Call it when the clock has
-// been corrected, so that those sessions keep their lifetime.
+// been corrected, so that those sessions keep their lifetime. The sessions of a SharedStore stay as they are.
 func (s *Service) ShiftSessions(ctx context.Context, from, to time.Time, by time.Duration) error {
 	err := s.store.ShiftSessions(ctx, from, to, by)
 	s.cache.evictIDs(s.cache.sessionIDs())

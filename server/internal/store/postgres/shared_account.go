@@ -129,11 +129,8 @@ func (a SharedAccounts) RemoveSecret(ctx context.Context, person roster.PersonID
 	})
 }
 
-// ShiftSessions implements account.Store. It changes only the sessions that were started in this room.
-func (a SharedAccounts) ShiftSessions(ctx context.Context, from, to time.Time, by time.Duration) error {
-	if _, err := a.pool.Exec(ctx, sqlcommon.ShiftSessionsSQL+` AND rooms[1] = $4`, from.UnixMilli(), to.UnixMilli(), by.Milliseconds(), a.room); err != nil {
-		return fmt.Errorf("shift the sessions: %w", err)
-	}
+// ShiftSessions implements account.Store. It does nothing, because shared sessions do not follow any room's clock.
+func (SharedAccounts) ShiftSessions(context.Context, time.Time, time.Time, time.Duration) error {
 	return nil
 }
 

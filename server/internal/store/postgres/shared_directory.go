@@ -35,6 +35,16 @@ func (r *Registry) SharedDirectory(room string) *SharedDirectory {
 	return &SharedDirectory{r.sharedPool, room}
 }
 
+// DatabaseTime returns the time of the database server's clock.
+func (c *SharedDirectory) DatabaseTime(ctx context.Context) (time.Time, error) {
+	var now time.Time
+	err := c.pool.QueryRow(ctx, `SELECT clock_timestamp()`).Scan(&now)
+	if err != nil {
+		return time.Time{}, fmt.Errorf("read the database's time: %w", mapPgError(err))
+	}
+	return now, nil
+}
+
 // openSharedPool creates a separate pool for the shared directory, so that sign-ins never delay registry calls.
 func openSharedPool(ctx context.Context, config *pgxpool.Config) (*pgxpool.Pool, error) {
 	config = config.Copy()

@@ -107,13 +107,14 @@ func (a *Accounts) AddSession(ctx context.Context, r account.StoredSession, secr
 // ShiftSessions implements account.Store.
 func (a *Accounts) ShiftSessions(ctx context.Context, from, to time.Time, by time.Duration) error {
 	return wrapError("shift sessions", a.db.Update(ctx, func(tx Tx) error {
-		_, err := tx.Exec(ShiftSessionsSQL, from.UnixMilli(), to.UnixMilli(), by.Milliseconds())
+		_, err := tx.Exec(shiftSessionsSQL, from.UnixMilli(), to.UnixMilli(), by.Milliseconds())
 		return err
 	}))
 }
 
-// ShiftSessionsSQL takes the first and the last start, and the shift, in milliseconds.
-const ShiftSessionsSQL = `UPDATE session SET started_at = started_at + $3, expires_at = expires_at + $3 WHERE started_at >= $1 AND started_at <= $2`
+// shiftSessionsSQL takes the first and the last start, and the shift, in milliseconds.
+const shiftSessionsSQL = `UPDATE session SET started_at = started_at + $3, expires_at = expires_at + $3
+	WHERE started_at >= $1 AND started_at <= $2`
 
 // Session implements account.Store.
 func (a *Accounts) Session(ctx context.Context, token account.TokenHash) (account.StoredSession, error) {

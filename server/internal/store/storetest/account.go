@@ -263,6 +263,10 @@ func testAccountShiftSessions(t *testing.T, open func() account.Store) {
 	if err := s.ShiftSessions(t.Context(), all[1].StartedAt, all[2].StartedAt, -year*time.Minute); err != nil {
 		t.Fatal(err)
 	}
+	if _, isShared := s.(account.SharedStore); isShared {
+		wantSessions(t, open(), all...)
+		return
+	}
 	wantSessions(t, open(), all[0], newSession("p1", 2, 1-year), newSession("p1", 3, 2-year), all[3])
 }
 

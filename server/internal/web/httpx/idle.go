@@ -36,7 +36,8 @@ const (
 // idleLock is a session's lock.
 type idleLock struct {
 	deadline time.Time // in the room's steady time, so that setting the clock does not move it; zero once it was found locked
-	// stored is the deadline that was last read or saved, in the room's time. It is read again only if another room has changed it.
+	// stored is the deadline that was last read or saved, by account.Service.Now. It is read again only if another room has
+	// changed it.
 	stored    time.Time
 	keyDigest string
 	usedAt    time.Time
@@ -99,13 +100,14 @@ func (a *Authenticator) CheckIdleLock(ctx context.Context, c Caller) error {
 		return nil
 	}
 	clock, cached := a.Registry.Clock(), a.idleLocks.get(c.Session.ID)
-	steady, now := clock.Steady(), clock.Now()
+	steady := clock.Steady()
+	now := a.Accounts.Now()
 	if cached.deadline.After(steady) {
 		return nil
 	}
 	countedUntil := steady
 	if start, ok := a.Registry.SittingStart(c.ID()); ok {
-		countedUntil = steady.Add(min(start.Sub(now), 0))
+		countedUntil = steady.Add(min(start.Sub(clock.Now()), 0))
 	}
 	if cached.deadline.After(countedUntil) {
 		return nil
@@ -163,7 +165,8 @@ func (a *Authenticator) extendIdleLock(ctx context.Context, c Caller, d time.Dur
 	if a.Registry.IsInSitting(c.ID()) {
 		interval = idleSaveIntervalSitting
 	}
-	steady, now := clock.Steady(), clock.Now()
+	steady := clock.Steady()
+	now := a.Accounts.Now()
 	lock := a.idleLocks.update(c.Session.ID, steady, func(l *idleLock) {
 		l.extendTo(steady.Add(d))
 		at := now.Add(l.deadline.Sub(steady))
