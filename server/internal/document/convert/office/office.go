@@ -95,20 +95,13 @@ const InstallCommand = "apt install --no-install-recommends libreoffice-writer-n
 // Convert implements document.Converter.
 func (c *Converter) Convert(ctx context.Context, file, name string, use func(document.Conversion) error) error {
 	format, err := detectFormat(file)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case format == formatUnknown:
-		return document.Refuse(document.CodeNotPDF, "unknown format")
-	case format == formatEncrypted:
-		return document.Refuse(document.CodeEncrypted, "an office file")
-	case format == heic && c.heicDecoderPath == "":
-		return document.Refuse(document.CodeHEICDecoderMissing, "heif-convert is not installed")
-	case format != formatPhoto && format != heic && c.libreOfficePath == "":
-		return document.Refuse(document.CodeLibreOfficeMissing, "LibreOffice is not installed")
-	case format != formatPhoto && c.sandbox.isBlocked:
-		return errBlocked
 	}
+	if err := c.checkConvertible(format); err != nil {
+		return err
+	}
+
 	work, err := os.MkdirTemp(c.dir, "run-")
 	if err != nil {
 		return err
@@ -141,6 +134,23 @@ func (c *Converter) Convert(ctx context.Context, file, name string, use func(doc
 		return err
 	}
 	return use(r.result())
+}
+
+// checkConvertible refuses a format that cannot be converted, or not with the tools and the sandbox of this machine.
+func (c *Converter) checkConvertible(format fileFormat) error {
+	switch {
+	case format == formatUnknown:
+		return document.Refuse(document.CodeNotPDF, "unknown format")
+	case format == formatEncrypted:
+		return document.Refuse(document.CodeEncrypted, "an office file")
+	case format == heic && c.heicDecoderPath == "":
+		return document.Refuse(document.CodeHEICDecoderMissing, "heif-convert is not installed")
+	case format != formatPhoto && format != heic && c.libreOfficePath == "":
+		return document.Refuse(document.CodeLibreOfficeMissing, "LibreOffice is not installed")
+	case format != formatPhoto && c.sandbox.isBlocked:
+		return errBlocked
+	}
+	return nil
 }
 
 func (r *conversion) result() document.Conversion {
