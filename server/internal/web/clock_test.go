@@ -311,6 +311,8 @@ func TestSessionsKeepTheirLifetime(t *testing.T) { // [E13] [E16]
 	for _, systemError := range []time.Duration{366 * oneDay, -366 * oneDay} {
 		r := servertest.New(t)
 		old := newSignedInDevice(t, r, servertest.Chair)
+		// A clock that is behind resumes at its last good time. A session of that very millisecond would count as begun in doubt.
+		r.AdvanceClock(time.Minute)
 		restartWithClockError(r, 9*oneDay, systemError)
 		admin := newSignedInDevice(t, r, servertest.Secretary)
 		admin.setClock(r.Now())
