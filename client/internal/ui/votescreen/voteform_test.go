@@ -288,6 +288,18 @@ func TestNewVoteFollowsItsItemAndBody(t *testing.T) {
 	}
 }
 
+func TestFormWarnsOfABodyWithoutMemberList(t *testing.T) {
+	for _, lacksList := range []bool{false, true} {
+		view := votesView()
+		view.LacksMemberList = lacksList
+		_, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: view}, lightTheme, tabletSize)
+		tapButton(t, canvas, "vote.desk.add")
+		if showsText(canvas, i18n.T("vote.without_member_list")) != lacksList {
+			t.Errorf("the list is missing: %t, but the warning says otherwise", lacksList)
+		}
+	}
+}
+
 func TestVoteWithoutABodyWarnsFirst(t *testing.T) {
 	warning := i18n.T("vote.without_body")
 	view := votesView()

@@ -8,6 +8,7 @@ import (
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
@@ -155,6 +156,20 @@ func TestNoticeMarksWhatChangedAfterTheConclusion(t *testing.T) {
 	}
 	if guest.Honorific = roster.Comrade; withGuest.nameWithHonorific(guest) != "đồng chí Vũ Hà" {
 		t.Errorf("a guest who is recorded as a comrade is named %q", withGuest.nameWithHonorific(guest))
+	}
+}
+
+func TestDocumentsSayThatAVoteWasOfNoBody(t *testing.T) {
+	s := newCommune(t).open(sevenMembers...)
+	s.room.Org.Bodies = map[org.BodyID]org.Body{"committee": {ID: "committee"}}
+	s.vote("fee", "v", meeting.TemplateResolution, "Thông qua đề án", "0000011")
+	s.conclude("fee", "Thống nhất.", true)
+	s.mustExecute(chairman, meeting.Close{})
+
+	documents := s.documentTextsByKind()
+	for _, kind := range []string{"minutes", "notice"} {
+		wantInDocument(t, documents[kind], true, "không phải quyết định của một cơ quan")
+		wantInDocument(t, documents[kind], false, "72/2025")
 	}
 }
 

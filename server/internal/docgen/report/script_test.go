@@ -28,6 +28,7 @@ type testingT interface {
 
 // meetingScript simulates a meeting by executing real commands, and stores the resulting event log.
 type meetingScript struct {
+	room      roster.State
 	t         testingT
 	now       time.Time
 	state     meeting.State
@@ -77,7 +78,7 @@ func numberedMember(n int) meeting.Participant {
 // tryCommand advances the script's clock by one second, executes a command and returns its error.
 func (s *meetingScript) tryCommand(who meeting.PersonID, c meeting.Command) error {
 	s.now = s.now.Add(time.Second)
-	events, err := meeting.Decide(s.state, meeting.Actor{Person: who, IsRoomSecretary: who == secretary, IsServer: who == ""}, c, s.now)
+	events, err := meeting.Decide(s.state, meeting.Actor{Person: who, IsRoomSecretary: who == secretary, IsServer: who == "", Roster: s.room}, c, s.now)
 	for _, e := range events {
 		s.state = meeting.Apply(s.state, e)
 	}
