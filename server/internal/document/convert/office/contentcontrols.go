@@ -11,9 +11,15 @@ type contentControl struct {
 	from       int        // where the markup starts that is not content: the element, or the end tag of its content
 	markup     []textEdit // deletes the markup before the content
 	namespaces []xml.Attr // declared by that markup
+
+	isBound, isList, hasSeparator bool
 }
 
-// unwrapContentControls replaces each content control by its content, which is what Word last showed: the text, the chosen
+// isKept reports whether the control is left to LibreOffice, which reads a bound value from its XML part (17.5.2.6). The
+// content is only a copy of that value. If the two differ, the check of the conversion reports it.
+func (c *contentControl) isKept() bool { return c.isBound && !c.isList && !c.hasSeparator }
+
+// unwrapContentControls replaces content controls by their content, which is what Word last showed: the text, the chosen
 // entry or the placeholder. LibreOffice 7.4 drops the line breaks in a control, and may put the value of a list's first
 // entry in front of the next paragraph or cell.
 func unwrapContentControls(data []byte) []byte {
@@ -42,6 +48,9 @@ func unwrapContentControls(data []byte) []byte {
 			return
 		}
 		open = open[:len(open)-1]
+		if control.isKept() {
+			return
+		}
 		editor.edits = append(editor.edits, control.markup...)
 		editor.replace(control.from, e.to, "")
 		namespaces = append(namespaces, control.namespaces...)
@@ -67,6 +76,12 @@ func (c *contentControl) visit(e xmlToken) {
 		c.namespaces = append(c.namespaces, namespaceDeclarations(e)...)
 	case "sdt":
 		c.namespaces = namespaceDeclarations(e)
+	case "dataBinding":
+		c.isBound = true
+	case "dropDownList", "comboBox":
+		c.isList = true
+	case "br", "cr", "tab":
+		c.hasSeparator = true
 	}
 }
 

@@ -37,6 +37,9 @@ func TestContentControlsAreReplacedByTheirContent(t *testing.T) {
 		{"picture", controlXML("<w:picture/>", "<w:r><w:drawing/></w:r>"), "<w:r><w:drawing/></w:r>"},
 		{"text box", "<w:txbxContent>" + list("<w:p/>") + "</w:txbxContent>", "<w:txbxContent><w:p/></w:txbxContent>"},
 		{"empty", "<w:sdt><w:sdtPr><w:comboBox/></w:sdtPr><w:sdtEndPr/><w:sdtContent/></w:sdt><w:p/>", "<w:p/>"},
+		{"bound text", controlXML("<w:dataBinding/><w:text/>", "<w:r/>"), controlXML("<w:dataBinding/><w:text/>", "<w:r/>")},
+		{"bound list", controlXML("<w:dataBinding/>"+feeListXML, "<w:r/>"), "<w:r/>"},
+		{"bound lines", controlXML("<w:dataBinding/><w:text/>", "<w:r><w:br/></w:r>"), "<w:r><w:br/></w:r>"},
 		{"without content", "<w:sdt><w:sdtPr><w:comboBox/></w:sdtPr></w:sdt><w:p/>", "<w:p/>"},
 		{"own namespace", `<a>` + strings.Replace(list("<x:r/>"), "<w:sdt>", `<w:sdt xmlns:x="y">`, 1) + "</a>", `<a xmlns:x="y"><x:r/></a>`},
 	} {
