@@ -23,9 +23,11 @@ cold='client/internal/ui/...screen... client/internal/ui/...form client/internal
     shared/discovery shared/notesummary shared/domain/floor shared/domain/seating shared/domain/workday
     shared/domain/security shared/letterhead shared/ballot client/internal/platform/sign... client/internal/platform/httpmsg
     client/internal/ui/kit/navigation client/internal/ui/kit/bar client/internal/ui/kit/excerpt client/internal/ui/kit/ballotbutton
-    client/internal/ui/readertoast'
+    client/internal/ui/readertoast client/internal/ui/kit/layer shared/domain/notes'
 cold_libraries='github.com/BurntSushi/... github.com/hack-pad/... rsc.io/qr/... archive/zip encoding/asn1 regexp/syntax
-    fyne.io/fyne/v2/app fyne.io/fyne/v2/internal/repository'
+    fyne.io/fyne/v2/app fyne.io/fyne/v2/internal/repository fyne.io/fyne/v2/data/binding fyne.io/fyne/v2/storage/...
+    github.com/fredbi/uri github.com/nfnt/resize github.com/jsummers/gobmp golang.org/x/image/tiff golang.org/x/image/ccitt
+    fyne.io/fyne/v2/widget net net/textproto net/netip mime regexp crypto/rsa golang.org/x/crypto/cryptobyte'
 # no_animations stops Fyne's text cursor, which an HTML input covers. Its blinking repaints the window a dozen times a second.
 build() {
     set -- -o "$work/$1" -tags "no_emoji,no_metadata,no_animations$2"
