@@ -167,10 +167,11 @@ func (m *firstMeeting) requestDocument() error {
 	return runAll(m.click("Kế hoạch Tết"), m.see(m.label("agenda.item", "3")), m.button("approving.ask"), m.see(m.label("approving.due")), m.key("Return"))
 }
 
+// prepareVote accepts the proposed kind and rule.
 func (m *firstMeeting) prepareVote() error {
 	return runAll(m.click("Quy chế tiếp dân"), m.see(m.label("agenda.item", "4")),
 		m.button("vote.desk.add"), m.see(m.label("vote.desk.question")), m.typeText(m.secretary, "Thong qua quy che"),
-		m.button("vote.desk.more"), m.click(m.label("vote.kind.adoption")), m.screenshot("vote"), m.button("common.save"), m.see(m.label("desk.paste_agenda")), m.screenshot("editor"))
+		m.screenshot("vote"), m.button("common.save"), m.see(m.label("desk.paste_agenda")), m.screenshot("editor"))
 }
 
 func (m *firstMeeting) publish() error {
