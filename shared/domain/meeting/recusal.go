@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -101,12 +102,24 @@ func (s State) recusalCovers(declaredIn, item ItemID, p VotePlan) bool {
 	return false
 }
 
-// CarryRecusals returns the commands that declare recusals again in an item of another meeting. It omits people who are no
-// longer on the roster.
-func CarryRecusals(recusals []poll.Recusal, to ItemID, room roster.State) (out []Command) {
-	for _, r := range recusals {
-		if room.People[r.Person].ID != "" {
-			out = append(out, DeclareRecusal{Item: to, Person: r.Person, Reason: r.Reason})
+// carriedRecusalReason replaces a reason that the audience of the new item may not read.
+const carriedRecusalReason = "Theo ghi nhận tại cuộc họp trước"
+
+// CarryRecusals returns the commands that declare, in the item "to" of another meeting, the recusals that apply to an item or
+// to any of its documents. It omits people who are no longer on the roster, and the recusals of the items in carriedToo, whose
+// copies will be the new item's parent or sub-items.
+func (s State) CarryRecusals(item, to ItemID, carriedToo []ItemID, room roster.State) (out []Command) {
+	s.Agenda = slices.DeleteFunc(slices.Clone(s.Agenda), func(id ItemID) bool { return slices.Contains(carriedToo, id) })
+	recusals := s.RecusalsFor(item, VotePlan{})
+	for _, doc := range s.Contents[item].Documents {
+		var vote VotePlan
+		vote.About.Document = doc.ID
+		recusals = append(recusals, s.RecusalsFor(item, vote)...)
+	}
+
+	for n, r := range recusals {
+		if recusalIndex(recusals, r.Person) == n && room.People[r.Person].ID != "" {
+			out = append(out, DeclareRecusal{Item: to, Person: r.Person, Reason: cmp.Or(r.Reason, carriedRecusalReason)})
 		}
 	}
 	return out

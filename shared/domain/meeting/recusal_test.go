@@ -74,13 +74,35 @@ func TestCarriedRecusalWaitsForTheMember(t *testing.T) { // [Q2]
 	s.room = &room
 
 	carried := []poll.Recusal{{Person: "late", Reason: "Có người thân dự thầu"}, {Person: "removed", Reason: "Việc riêng"}}
-	s.accept(meeting.CarryRecusals(carried, "alpha", room)...)
+	earlier := meeting.State{Contents: map[meeting.ItemID]meeting.Content{"old": {Recusals: carried}}}
+	s.accept(earlier.CarryRecusals("old", "alpha", nil, room)...)
 	s.refuse(meeting.NotFound, meeting.DeclareRecusal{Item: "alpha", Person: "removed", Reason: "Việc riêng"})
 	s.accept(meeting.SetParticipant{Participant: meeting.Participant{Person: "late", Name: "Lê Văn Bình", Member: true}})
 
 	v := s.vote("alpha", waysOfVoting[0].plan(), 0, 0, 0)
 	if len(v.Roll.Recused) != 1 || v.Roll.MayVote("late") {
 		t.Errorf("the roll is %+v", v.Roll)
+	}
+}
+
+func TestItemCarriesEveryRecusalThatCoversIt(t *testing.T) { // [Q2]
+	room := roster.State{People: map[meeting.PersonID]roster.Person{"m5": {ID: "m5"}}}
+	for _, c := range []struct {
+		declaredIn, carried meeting.ItemID
+		carriedToo          []meeting.ItemID
+		want                int
+	}{
+		{"alpha", "gamma", nil, 1}, // the same file
+		{"alpha", "one", nil, 1},
+		{"one", "alpha", nil, 1},
+		{"one", "alpha", []meeting.ItemID{"one"}, 0}, // or it would cover "two"
+		{"one", "two", nil, 0},
+	} {
+		s := newSitting(t, 5, official.CommitteeBody).withSubItems()
+		s.accept(meeting.DeclareRecusal{Item: c.declaredIn, Person: "m5", Reason: "Có người thân dự thầu"})
+		if got := s.state.CarryRecusals(c.carried, "new", c.carriedToo, room); len(got) != c.want {
+			t.Errorf("%+v: %+v", c, got)
+		}
 	}
 }
 

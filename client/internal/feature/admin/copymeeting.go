@@ -115,6 +115,9 @@ func (svc *MeetingService) CopyMeeting(sourceID string, f MeetingForm, options C
 			return id, err
 		}
 	}
+	if err := svc.copyRecusals(id, s, copies); err != nil {
+		return id, err
+	}
 	if options.ReviewTasks {
 		svc.addTaskReviewIfNeeded(id, f.Kind)
 	}
@@ -187,9 +190,6 @@ func (svc *MeetingService) copyItem(meetingID string, s meeting.State, original,
 	if script := s.Scripts[original]; err == nil && script != "" && isUnfinished(s, original) {
 		err = svc.device.Submit(meetingID, meeting.SetScript{Item: item, Text: script})
 	}
-	if err == nil && isUnfinished(s, original) {
-		err = svc.copyRecusals(meetingID, item, s, original)
-	}
 	if err != nil || !withDocuments {
 		return item, err
 	}
@@ -202,17 +202,20 @@ func (svc *MeetingService) copyItem(meetingID string, s meeting.State, original,
 	return item, nil
 }
 
-// copyRecusals declares the recusals that apply to an unfinished item again.
-func (svc *MeetingService) copyRecusals(meetingID string, item meeting.ItemID, source meeting.State, original meeting.ItemID) error {
-	target := svc.device.SessionView().Meetings[meetingID]
-	recusals := source.Contents[original].Recusals
-	if target.Items[item].Parent == "" { // a sub-item that is copied without its parent
-		recusals = slices.Concat(source.Contents[source.Items[original].Parent].Recusals, recusals)
-	}
+// copyRecusals declares the recusals that apply to the unfinished items again. copies maps an item of source to its copy.
+func (svc *MeetingService) copyRecusals(meetingID string, source meeting.State, copies map[meeting.ItemID]meeting.ItemID) error {
+	isCarried := func(item meeting.ItemID) bool { return copies[item] != "" && isUnfinished(source, item) }
+	for _, item := range source.Agenda {
+		if !isCarried(item) {
+			continue
+		}
 
-	for _, command := range meeting.CarryRecusals(recusals, item, svc.device.SessionView().Roster) {
-		if err := svc.device.Submit(meetingID, command); err != nil {
-			return err
+		relatives := append([]meeting.ItemID{source.Items[item].Parent}, source.SubItems(item)...)
+		carriedToo := slices.DeleteFunc(relatives, func(other meeting.ItemID) bool { return !isCarried(other) })
+		for _, command := range source.CarryRecusals(item, copies[item], carriedToo, svc.device.SessionView().Roster) {
+			if err := svc.device.Submit(meetingID, command); err != nil {
+				return err
+			}
 		}
 	}
 	return nil

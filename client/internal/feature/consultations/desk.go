@@ -222,7 +222,7 @@ func (d Desk) referToMeeting(ctx context.Context, s *session.Server, id, meeting
 	content := source.Contents[meeting.ConsultationItem]
 	details := meeting.ItemDetails{Title: itemTitle("Thảo luận, biểu quyết: " + source.Title)}
 	commands := []meeting.Command{meeting.AddItem{ID: item, Type: meeting.ItemDecide, Details: details}}
-	commands = append(commands, meeting.CarryRecusals(content.Recusals, item, d.device.SessionView().Roster)...)
+	commands = append(commands, source.CarryRecusals(meeting.ConsultationItem, item, nil, d.device.SessionView().Roster)...)
 
 	for _, question := range content.Votes {
 		if question.Result.Verdict.IsNotAdopted() {
