@@ -82,7 +82,7 @@ func (d *decision) normalizeDescription(desc Description) (Description, error) {
 	switch {
 	case desc.Body != old.Body && desc.Body != "" && structure.Bodies[desc.Body].ID == "":
 		return desc, newRefusal(NotFound, "body")
-	case desc.Body != old.Body && !d.state.mayChangeBodyTo(desc.Body):
+	case desc.Body != old.Body && d.state.isBodyFixed():
 		return desc, newRefusal(BadState, "body")
 	case desc.HostUnit != old.HostUnit && structure.Units[desc.HostUnit].ID == "":
 		return desc, newRefusal(NotFound, "host_unit")

@@ -47,19 +47,37 @@ func (s State) hasVote(match func(Voting) bool) bool {
 	return slices.ContainsFunc(s.Agenda, func(id ItemID) bool { return slices.ContainsFunc(s.Contents[id].Votes, match) })
 }
 
-// mayChangeBodyTo is false once the body has met or voted. A meeting can still get or lose its body until it decides something.
-func (s State) mayChangeBodyTo(body org.BodyID) bool {
-	isHeld := func(v Voting) bool { return v.isUnfinished() || v.WasAnnounced() }
-	if (s.Body == "" || body == "") && s.Purpose == ForMeeting {
-		return !s.hasVote(func(v Voting) bool { return isHeld(v) && v.Plan.Kind != Procedural })
-	}
-	return len(s.Sittings) == 0 && !s.hasVote(isHeld)
+// isBodyFixed reports whether the body has voted. A procedural vote of a meeting decides nothing in the body's name.
+func (s State) isBodyFixed() bool {
+	return s.hasVote(func(v Voting) bool {
+		return (v.isUnfinished() || v.WasAnnounced()) && (v.Plan.Kind != Procedural || s.Purpose != ForMeeting)
+	})
 }
 
-// LacksMemberList reports whether the meeting's body has only its leaders on record on a day. Nothing then checks that the
-// meeting's members are the body's.
-func (s State) LacksMemberList(room roster.State, day org.Date) bool {
-	return s.Body != "" && !hasMemberList(room.Org.MembersOn(s.Body, day))
+// BodyDoubt is a reason why a vote may not be the decision of a standing body. "" means that there is none.
+type BodyDoubt string
+
+// The doubts about a vote that has not been opened.
+const (
+	NoBody BodyDoubt = "no_body"
+	// NoMemberList means that the body has only its leaders on record, so nothing checks that its members are the voters.
+	NoMemberList BodyDoubt = "no_member_list"
+)
+
+// BodyDoubt returns the doubt about every decision that the meeting would take on a day.
+func (s State) BodyDoubt(room roster.State, day org.Date) BodyDoubt {
+	switch {
+	case s.Body == "" && room.Org.HasBodies():
+		return NoBody
+	case s.Body != "" && !hasMemberList(room.Org.MembersOn(s.Body, day)):
+		return NoMemberList
+	}
+	return ""
+}
+
+// IsDecision is false for a procedural vote and for a straw poll, which claim no authority of a body.
+func (p VotePlan) IsDecision() bool {
+	return p.Kind != Procedural && p.Poll.Rule.Set != poll.RuleSetStrawPoll
 }
 
 // DecidesWithoutBody reports whether the vote is meant as a decision, although no standing body takes it. Apply
@@ -99,10 +117,11 @@ func (v Voting) wasHeldAsBy(body org.BodyID, room roster.State) bool {
 }
 
 // HadSeatsOf reports whether the seats of an opened vote, with the recused ones, are exactly the members that the body has on
-// record for the day of the opening.
+// record for the day of the opening. It is false if only the body's leaders are on record.
 func (v Voting) HadSeatsOf(body org.BodyID, room roster.State) bool {
 	var members []PersonID
-	for _, m := range room.Org.MembersOn(body, org.DateOf(v.Opened)) {
+	recorded := room.Org.MembersOn(body, org.DateOf(v.Opened))
+	for _, m := range recorded {
 		members = append(members, m.Person)
 	}
 
@@ -110,7 +129,7 @@ func (v Voting) HadSeatsOf(body org.BodyID, room roster.State) bool {
 	for _, r := range v.Roll.Recused {
 		seats = append(seats, r.Person)
 	}
-	return slices.Equal(sortedPeople(seats), sortedPeople(members))
+	return hasMemberList(recorded) && slices.Equal(sortedPeople(seats), sortedPeople(members))
 }
 
 func isRuleOfOtherBody(rule poll.Rule, room roster.State, body org.BodyID) bool {

@@ -6,6 +6,7 @@ import (
 
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
@@ -59,16 +60,15 @@ func TestDecisionNeedsTheMembersOfTheBody(t *testing.T) { // [Q2]
 	}
 }
 
-func TestBodyIsFixedByAVoteOrASitting(t *testing.T) { // [U5]
-	for who, begin := range map[meeting.PersonID]meeting.Command{
-		secretary: meeting.OpenVote{Item: "alpha", Vote: advanceVoteID}, chair: meeting.OpenSitting{},
-	} {
-		w := newDraftMeeting(t)
-		w.state.Body = "council"
-		w.mustDo(t, secretary, meeting.Publish{})
-		w.mustDo(t, who, begin)
-		wantRefusal(t, w, secretary, meeting.Describe{Description: meeting.Description{Title: "Họp", Body: "board"}}, meeting.BadState)
+func TestBodyIsFixedByItsFirstDecision(t *testing.T) { // [U5]
+	s := newSitting(t, 3, official.CouncilBody)
+	change := func(body org.BodyID) meeting.Command {
+		return meeting.Describe{Description: meeting.Description{Title: "Họp", Body: body}}
 	}
+	s.accept(change(official.CommitteeBody))
+
+	s.accept(prepareOnAlpha("v", waysOfVoting[0].plan()), openV)
+	s.refuse(meeting.BadState, change(official.CouncilBody))
 }
 
 func TestCouncilDoesNotUseTheRulesOfTheCommittee(t *testing.T) { // [Q2] [U5]

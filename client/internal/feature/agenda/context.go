@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -41,6 +42,11 @@ type MeetingContext struct {
 	Now   time.Time // server time
 
 	lacksPages, lacksBallots bool // see ForDecisions and WithoutBallots
+}
+
+// BodyDoubt returns the doubt about a decision that the meeting would take now, or on its day if that is still to come.
+func (c MeetingContext) BodyDoubt() meeting.BodyDoubt {
+	return c.State.BodyDoubt(c.View.Roster, max(c.State.Day(c.Now), org.DateOf(c.Now)))
 }
 
 // NewMeetingContext returns the context of a meeting in v. deviceTime is the device's local time.

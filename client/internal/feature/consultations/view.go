@@ -133,6 +133,8 @@ type View struct {
 	// TakenOverBy and TakenOverAt identify the room secretary who took over the consultation, and the time.
 	TakenOverBy string
 	TakenOverAt time.Time
+	// LacksMemberList is true if the doubt meeting.NoMemberList applies.
+	LacksMemberList bool
 }
 
 // IsDraft reports whether the consultation can be edited: it was not submitted yet, or was returned.
@@ -160,6 +162,7 @@ func BuildView(c agenda.MeetingContext) View {
 	out.Answer, _ = s.Inboxes[c.Me].Answers.Find(c.Me, false)
 	out.LateAnswer, _ = s.Inboxes[c.Me].Answers.Find(c.Me, true)
 	out.Members, out.DiffersFromBody = buildMembers(c), s.DiffersFromBody(c.View.Roster, c.Now)
+	out.LacksMemberList = c.BodyDoubt() == meeting.NoMemberList
 	for _, r := range content.Recusals {
 		if s.People[r.Person].Member {
 			out.RecusedNames = append(out.RecusedNames, c.PersonName(r.Person))

@@ -104,9 +104,8 @@ type View struct {
 	// Issuing holds the issuer, signer and recipients of the approved file, or else of the next submission.
 	Issuing org.Issuing
 	// RequiredIssuer is the only unit that may issue a resolution. It is "" for other documents.
-	RequiredIssuer org.UnitID
-	// unconfirmedSeats is the result of the function of that name.
-	unconfirmedSeats int
+	RequiredIssuer       org.UnitID
+	withUnconfirmedSeats []string // see resultsWithUnconfirmedSeats
 	// IssuerProblem says why a resolution cannot be issued as it is, or is "".
 	IssuerProblem meeting.Code
 	// AdoptedVersion is the number of the draft's version that a resolution consists of, or 0.

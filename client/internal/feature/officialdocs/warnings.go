@@ -40,37 +40,41 @@ func (v *View) fillWarnings(c agenda.MeetingContext, version official.Version) {
 	if !version.WasIssued() {
 		v.passedBelowHalf = resultsPassedBelowHalf(c.State, v.Ref)
 		v.IssuerProblem = issuerProblem(c, v.Ref, version)
-		v.unconfirmedSeats = unconfirmedSeats(c, v.Ref)
+		v.withUnconfirmedSeats = resultsWithUnconfirmedSeats(c, v.Ref)
 	}
 }
 
-// unconfirmedSeats returns the number of seats in the vote on a resolution if they are not the recorded members of the
-// meeting's body, and otherwise 0.
-func unconfirmedSeats(c agenda.MeetingContext, ref meeting.OfficialRef) int {
-	item, id, _ := ref.Vote()
-	vote, _ := c.State.Contents[item].FindVote(id)
-	if ref.Type != official.Resolution || c.State.Body == "" || vote.HadSeatsOf(c.State.Body, c.View.Roster) {
-		return 0
-	}
-	return len(vote.Roll.Seats())
+// resultsWithUnconfirmedSeats names the decisions in a document whose seats are not known to be those of the meeting's body.
+func resultsWithUnconfirmedSeats(c agenda.MeetingContext, ref meeting.OfficialRef) []string {
+	return nameResults(c.State, ref, func(v meeting.Voting) bool {
+		return c.State.Body != "" && v.Plan.IsDecision() && !v.HadSeatsOf(c.State.Body, c.View.Roster)
+	})
 }
 
-// resultsPassedBelowHalf names the results in a document that release 0.1.0 announced as passed and the current rule fails, as
-// in "2 (1/19)": the number of the item or question, the votes in favour and the base.
-func resultsPassedBelowHalf(s meeting.State, ref meeting.OfficialRef) (out []string) {
+// resultsPassedBelowHalf names the results in a document that release 0.1.0 announced as passed and the current rule fails.
+func resultsPassedBelowHalf(s meeting.State, ref meeting.OfficialRef) []string {
+	return nameResults(s, ref, func(v meeting.Voting) bool { return v.Result.PassedBelowHalf() })
+}
+
+// nameResults names the matching results that a document states, as in "2 (1/19)": the number of the item or question, and for
+// a motion the votes in favour and the base.
+func nameResults(s meeting.State, ref meeting.OfficialRef, match func(meeting.Voting) bool) (out []string) {
 	stated := s.VotesStatedIn(ref)
 	for _, item := range s.Agenda {
 		for n, vote := range stated[item] {
-			number := s.ItemNumber(item)
+			name := s.ItemNumber(item)
 			if s.Purpose == meeting.ForOpinions {
-				number = strconv.Itoa(n + 1)
+				name = strconv.Itoa(n + 1)
 			}
-			if r := vote.Result; r.PassedBelowHalf() {
-				out = append(out, fmt.Sprintf("%s (%d/%d)", number, r.For, r.Base))
+			if r := vote.Result; r.For > 0 {
+				name += fmt.Sprintf(" (%d/%d)", r.For, r.Base)
+			}
+			if match(vote) {
+				out = append(out, name)
 			}
 		}
 	}
-	return out
+	return slices.Compact(out)
 }
 
 // issuerProblem returns the refusal that the next step of a resolution would meet because of its issuer, or "".
@@ -131,8 +135,8 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 	if len(v.passedBelowHalf) > 0 {
 		out = append(out, Warning{Key: "issuing.passed_by_tie", List: strings.Join(v.passedBelowHalf, ", "), DoubtsResult: true})
 	}
-	if v.unconfirmedSeats > 0 {
-		out = append(out, Warning{Key: "issuing.unconfirmed_members", List: strconv.Itoa(v.unconfirmedSeats), DoubtsResult: true})
+	if len(v.withUnconfirmedSeats) > 0 {
+		out = append(out, Warning{Key: "issuing.unconfirmed_members", List: strings.Join(v.withUnconfirmedSeats, ", "), DoubtsResult: true})
 	}
 	return out
 }

@@ -74,27 +74,38 @@ func TestGroupOfItemsNeedsNoConclusionForBothLevels(t *testing.T) {
 	wantOnly("3") // it is not approved yet
 }
 
-func TestResolutionOfUnrecordedMembersIsDoubted(t *testing.T) { // [O20]
+func TestDecisionOfUnrecordedMembersIsDoubted(t *testing.T) { // [O20]
+	chairman := org.Membership{Person: "an", Role: org.Chairman}
 	three := []meeting.PersonID{"an", "binh", "chi"}
-	vote := meeting.Voting{ID: "v", State: meeting.Announced, Opened: time.Now(), Roll: poll.VoterRoll{Members: three, Voters: three}}
+	documents := []meeting.OfficialRef{{Type: official.Resolution, Key: "i.v"}, {Type: official.Minutes}, {Type: official.Notice}}
 
-	for recorded, isDoubted := range map[int]bool{1: true, 3: false} {
-		body := org.Body{ID: "committee"}
-		for _, who := range three[:recorded] {
-			body.Members = append(body.Members, org.Membership{Person: who})
-		}
+	for name, c := range map[string]struct {
+		recorded  []org.Membership
+		seats     []meeting.PersonID
+		isDoubted bool
+	}{
+		"all members":          {[]org.Membership{chairman, {Person: "binh"}, {Person: "chi"}}, three, false},
+		"other members":        {[]org.Membership{chairman, {Person: "dung"}}, three, true},
+		"no member list":       {[]org.Membership{chairman}, three, true},
+		"the Chairman himself": {[]org.Membership{chairman}, three[:1], true},
+	} {
+		vote := meeting.Voting{ID: "v", State: meeting.Announced, Opened: time.Now(), Roll: poll.VoterRoll{Members: c.seats, Voters: c.seats}}
+		vote.Plan.Kind = meeting.Approval
 
-		var c agenda.MeetingContext
-		c.View.Roster.Org.Bodies = map[org.BodyID]org.Body{body.ID: body}
-		c.State.Body = body.ID
-		c.State.Contents = map[meeting.ItemID]meeting.Content{"i": {Votes: []meeting.Voting{vote}}}
+		var context agenda.MeetingContext
+		context.View.Roster.Org.Bodies = map[org.BodyID]org.Body{"committee": {ID: "committee", Members: c.recorded}}
+		context.State.Body = "committee"
+		context.State.Agenda = []meeting.ItemID{"i"}
+		context.State.Contents = map[meeting.ItemID]meeting.Content{"i": {Votes: []meeting.Voting{vote}}}
 
-		var v View
-		v.Ref = meeting.OfficialRef{Type: official.Resolution, Key: "i.v"}
-		v.fillWarnings(c, official.Version{})
-		warnings := v.Warnings(nil, nil, nil)
-		if got := len(warnings) == 1 && warnings[0].DoubtsResult && warnings[0].List == "3"; got != isDoubted {
-			t.Errorf("%d members on record: %+v", recorded, warnings)
+		for _, ref := range documents {
+			var v View
+			v.Ref = ref
+			v.fillWarnings(context, official.Version{})
+			warnings := v.Warnings(nil, nil, nil)
+			if got := len(warnings) == 1 && warnings[0].DoubtsResult; got != c.isDoubted {
+				t.Errorf("%s, %s: %+v", name, ref.Type, warnings)
+			}
 		}
 	}
 }

@@ -26,8 +26,8 @@ type ManualTallyView struct {
 	// Poll and Roll are what the counts will be tallied with.
 	Poll poll.Poll
 	Roll poll.VoterRoll
-	// DecidesWithoutBody is the result of meeting.VotePlan.DecidesWithoutBody.
-	DecidesWithoutBody bool
+	// BodyDoubt is set if the vote is a decision.
+	BodyDoubt meeting.BodyDoubt
 	// IsCorrection is true if the vote's result has already been announced. A new count then corrects that result, and
 	// the user must give a reason.
 	IsCorrection bool
@@ -57,7 +57,7 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 	form = ManualTallyView{VoteRef: ref, PlanDigest: v.Plan.Digest(), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
 		Choices: mc.buildChoices(p.Options), Grades: mc.buildChoices(p.Grades), PresentCount: roll.CountVotersPresent(),
 		MaxSelectedOptions: max(1, p.MaxChoices), IsCorrection: v.State == meeting.Announced,
-		Poll: p, Roll: roll, DecidesWithoutBody: v.Plan.DecidesWithoutBody()}
+		Poll: p, Roll: roll, BodyDoubt: mc.bodyDoubt(v.Plan)}
 	for _, who := range roll.Voters {
 		if !form.IsCorrection && !mc.State.IsPresent(who) && !slices.Contains(roll.Absent, who) {
 			form.LeftCount++

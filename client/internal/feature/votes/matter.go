@@ -23,8 +23,8 @@ type VoteInMatter struct {
 	TextVersion int
 	// AdoptsWithoutDraft is the result of meeting.VotePlan.AdoptsWithoutDraft.
 	AdoptsWithoutDraft bool
-	// DecidesWithoutBody is true for an unopened vote for which meeting.VotePlan.DecidesWithoutBody is.
-	DecidesWithoutBody bool
+	// BodyDoubt is set for a decision that has not been opened.
+	BodyDoubt meeting.BodyDoubt
 	// Elected names the winners of an election up to this round.
 	Elected poll.Phrase
 	// IsReplaced is true if a further round counts instead of this announced vote.
@@ -44,6 +44,13 @@ type VoteInMatter struct {
 	CanAnnul, CanAppointTellers bool
 }
 
+func (c meetingContext) bodyDoubt(p meeting.VotePlan) meeting.BodyDoubt {
+	if !p.IsDecision() {
+		return ""
+	}
+	return c.BodyDoubt()
+}
+
 func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll poll.VoterRoll, out *VoteRow) {
 	content := c.State.Contents[item]
 	m := content.MatterOf(v)
@@ -57,7 +64,7 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll p
 		!v.State.IsVoid() && c.State.Phase != meeting.Draft && c.WouldAcceptCommand(meeting.AppointTellers{Item: item, Vote: v.ID})
 	out.AwaitsAmendedText = isAnnounced && c.awaitsAmendedText(item, v.Plan)
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
-		out.DecidesWithoutBody = v.Plan.DecidesWithoutBody()
+		out.BodyDoubt = c.bodyDoubt(v.Plan)
 		out.Obstacle = c.openingObstacle(item, v)
 		out.NeedsItemRestart = c.needsItemRestart(item, v)
 	}

@@ -241,11 +241,10 @@ type VoteListView struct {
 	Votes          []VoteRow
 	Total          int // the votes of all items that the user may see
 	CanPrepareVote bool
-	// LacksBody is true if the office has standing bodies and the meeting is of none. IsCouncil is true if it is of a council.
-	LacksBody, IsCouncil bool
-	// LacksMemberList is the result of meeting.State.LacksMemberList for today.
-	LacksMemberList bool
-	Now             time.Time
+	// BodyDoubt applies to every decision of the meeting. IsCouncil is true if the meeting is of a council.
+	BodyDoubt meeting.BodyDoubt
+	IsCouncil bool
+	Now       time.Time
 	// DaysOff is the room's calendar of non-working days. It is used to compute deadlines in working days.
 	DaysOff workday.Calendar
 }

@@ -14,7 +14,6 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -161,8 +160,7 @@ func (svc *Service) listVotes(meetingID string, isListed func(meeting.ItemID) bo
 	mc := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := VoteListView{Status: agenda.SyncStatusOf(mc.View), CurrentItem: mc.State.Current, Now: mc.Now, DaysOff: mc.View.Roster.DaysOff}
 	out.Sitting = len(mc.State.Sittings)
-	out.LacksBody = mc.State.Body == "" && mc.View.Roster.Org.HasBodies()
-	out.LacksMemberList = mc.State.LacksMemberList(mc.View.Roster, org.DateOf(mc.Now))
+	out.BodyDoubt = mc.BodyDoubt()
 	out.IsCouncil = mc.View.Roster.Org.Bodies[mc.State.Body].IsCouncil
 	out.CanPrepareVote = mc.State.Exists() && mc.State.Phase != meeting.Closed && (mc.State.People[mc.Me].HasRole(meeting.Secretary) || mc.State.MayChair(mc.Me))
 	for _, item := range mc.State.Agenda {

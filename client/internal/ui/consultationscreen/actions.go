@@ -91,6 +91,8 @@ func (v *page) approvalButtons() []fyne.CanvasObject {
 			help := i18n.T("consultation.approve_help", len(c.Members)-len(c.RecusedNames), display.FormatDateTime(c.Deadline))
 			if c.Rule.WithoutBody {
 				help = i18n.Join("\n\n", help, i18n.T("consultation.without_body"))
+			} else if c.LacksMemberList && c.Rule.IsBinding() {
+				help = i18n.Join("\n\n", help, i18n.T("consultation.without_member_list"))
 			}
 			v.confirm("consultation.approve_ask", help, "consultation.approve", func() { v.send(meeting.SendConsultation{Submission: c.Submissions}) })
 		}).WithIcon(icons.Send),

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -428,16 +429,16 @@ func (c *ChairPanel) openVote(vote votes.VoteRow) {
 	c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.OpenVote{Item: vote.Item, Vote: vote.Vote, PlanDigest: vote.PlanDigest}))
 }
 
-// afterBodyWarning calls begin, but asks first if the vote would be the decision of no body.
+// afterBodyWarning calls begin, but asks first if the vote may not be the decision of a body.
 func (c *ChairPanel) afterBodyWarning(vote votes.VoteRow, begin func(votes.VoteRow)) {
-	if !vote.DecidesWithoutBody {
+	if vote.BodyDoubt == "" {
 		begin(vote)
 		return
 	}
 
 	question := widget.Confirmation{
 		Title:    i18n.T("vote.chair.open_anyway"),
-		HelpText: i18n.T("vote.without_body"),
+		HelpText: display.BodyDoubt(vote.BodyDoubt),
 		YesLabel: i18n.T("vote.chair.open"),
 		NoLabel:  i18n.T("common.cancel"),
 	}

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -18,8 +19,8 @@ func openVoteConfirmation(vote votes.VoteRow) (q widget.Confirmation, isNeeded b
 	if !vote.CannotPassReason.Empty() {
 		q.HelpText = i18n.T("vote.chair.hopeless", translatePhrase(vote.CannotPassReason))
 	}
-	if vote.DecidesWithoutBody {
-		q.HelpText = i18n.Join(" ", q.HelpText, i18n.T("vote.without_body"))
+	if vote.BodyDoubt != "" {
+		q.HelpText = i18n.Join(" ", q.HelpText, display.BodyDoubt(vote.BodyDoubt))
 	}
 
 	var names []string

@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 )
 
@@ -42,7 +43,7 @@ func (v *voteForm) ruleSection() []fyne.CanvasObject {
 func (v *voteForm) ruleOption(id roster.RuleID) (option dropdown.Option) {
 	if id == "" {
 		option.Label, option.Detail = i18n.T("vote.desk.rule_of_kind"), translatePhrase(v.form.Template.Threshold())
-		if !v.secretaryPanel.view.LacksBody { // the law is about the decisions of a body
+		if v.secretaryPanel.view.BodyDoubt != meeting.NoBody { // the law is about the decisions of a body
 			option.Detail = i18n.Join("\n", option.Detail, translatePhrase(v.form.Template.RuleCitation()))
 		}
 		return option

@@ -9,6 +9,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -144,8 +145,8 @@ func matterSection(vote votes.VoteRow) (out []fyne.CanvasObject) {
 	switch {
 	case vote.Obstacle != "":
 		out = append(out, widget.NewBanner(widget.BannerNotice, obstacleText(vote), "", nil))
-	case vote.DecidesWithoutBody:
-		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.without_body"), "", nil))
+	case vote.BodyDoubt != "":
+		out = append(out, widget.NewBanner(widget.BannerNotice, display.BodyDoubt(vote.BodyDoubt), "", nil))
 	case vote.NeedsItemRestart:
 		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T("vote.chair.restart_item"), "", nil))
 	case vote.AwaitsAmendedText:

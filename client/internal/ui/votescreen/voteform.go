@@ -11,6 +11,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -129,12 +130,8 @@ func (v *voteForm) buildBody() fyne.CanvasObject {
 		objects = append(objects, pane.EqualColumnsOrStack(24, 300, v.modeSection(), v.methodSection()))
 	}
 
-	switch view := v.secretaryPanel.view; {
-	case v.form.EffectiveKind() == meeting.Procedural:
-	case view.LacksBody:
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("vote.without_body"), "", nil))
-	case view.LacksMemberList:
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("vote.without_member_list"), "", nil))
+	if doubt := v.secretaryPanel.view.BodyDoubt; doubt != "" && v.form.EffectiveKind() != meeting.Procedural {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, display.BodyDoubt(doubt), "", nil))
 	}
 
 	objects = append(objects, widget.Divider())

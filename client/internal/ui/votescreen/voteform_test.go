@@ -291,7 +291,9 @@ func TestNewVoteFollowsItsItemAndBody(t *testing.T) {
 func TestFormWarnsOfABodyWithoutMemberList(t *testing.T) {
 	for _, lacksList := range []bool{false, true} {
 		view := votesView()
-		view.LacksMemberList = lacksList
+		if lacksList {
+			view.BodyDoubt = meeting.NoMemberList
+		}
 		_, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: view}, lightTheme, tabletSize)
 		tapButton(t, canvas, "vote.desk.add")
 		if showsText(canvas, i18n.T("vote.without_member_list")) != lacksList {
@@ -303,7 +305,7 @@ func TestFormWarnsOfABodyWithoutMemberList(t *testing.T) {
 func TestVoteWithoutABodyWarnsFirst(t *testing.T) {
 	warning := i18n.T("vote.without_body")
 	view := votesView()
-	view.LacksBody = true
+	view.BodyDoubt = meeting.NoBody
 	_, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: view}, lightTheme, tabletSize)
 	if tapButton(t, canvas, "vote.desk.add"); !showsText(canvas, warning) {
 		t.Error("the form does not warn")
@@ -316,7 +318,7 @@ func TestVoteWithoutABodyWarnsFirst(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			row := voteRow(change)
-			row.DecidesWithoutBody = true
+			row.BodyDoubt = meeting.NoBody
 			o := &fakeVotePanelActions{view: votesView(row)}
 			c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 			c.OpenVotePage(row.VoteRef)

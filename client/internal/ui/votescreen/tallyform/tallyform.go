@@ -10,6 +10,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -69,8 +70,8 @@ func Open(host Host, view votes.ManualTallyView) {
 		present += ". " + i18n.T("vote.figures.left", view.LeftCount)
 	}
 	objects := []fyne.CanvasObject{widget.NewText(view.Question, widget.StyleCardTitle), widget.NewText(present, widget.StyleSecondary)}
-	if view.DecidesWithoutBody && !view.IsCorrection {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("vote.without_body"), "", nil))
+	if view.BodyDoubt != "" && !view.IsCorrection {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, display.BodyDoubt(view.BodyDoubt), "", nil))
 	}
 	if view.Method == poll.Grade {
 		objects = slices.Concat(objects, f.ballotFields(), f.layOutGradeFields())
