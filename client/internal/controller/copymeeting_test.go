@@ -100,3 +100,36 @@ func (d *testDevice) Notices() []string {
 	defer d.mu.Unlock()
 	return d.noticeCodes
 }
+
+func TestRecusalFromOneSubItemDoesNotReachAnotherInTheNextMeeting(t *testing.T) {
+	r := servertest.New(t)
+	d := startDevice(t, t.TempDir())
+	d.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(d, 2)
+	for _, command := range []meeting.Command{
+		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}},
+		meeting.AddItem{ID: "tenders", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Các gói thầu"}},
+		meeting.AddItem{ID: "one", Parent: "tenders", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Gói 1"}},
+		meeting.AddItem{ID: "two", Parent: "tenders", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Gói 2"}},
+		meeting.DeclareRecusal{Item: "one", Person: servertest.Delegate, Reason: "Có người thân dự thầu"},
+		meeting.SetItemState{Item: "tenders", To: meeting.Postponed, Reason: "Hết giờ"},
+	} {
+		d.mustSucceed(d.Device.Submit(m.id, command))
+	}
+	d.waitFor("the postponement", func() bool {
+		v := d.Device.SessionView()
+		return v.PendingCommandCount == 0 && v.Meetings[m.id].Items["two"].State == meeting.Postponed
+	})
+
+	options := admin.CopyOptions{Unfinished: []meeting.ItemID{"tenders", "two"}}
+	next, err := d.MeetingAdmin.CopyMeeting(m.id, admin.MeetingForm{Title: "Phiên sau"}, options)
+	d.mustSucceed(err)
+	d.waitFor("the copy", func() bool {
+		v := d.Device.SessionView()
+		return v.PendingCommandCount == 0 && len(v.Meetings[next].Agenda) == 2
+	})
+	s := d.Device.SessionView().Meetings[next]
+	if got := s.RecusalsFor(s.Agenda[1], meeting.VotePlan{}); len(got) > 0 {
+		t.Errorf("the second sub-item has %+v", got)
+	}
+}

@@ -106,10 +106,10 @@ func (s State) recusalCovers(declaredIn, item ItemID, p VotePlan) bool {
 const carriedRecusalReason = "Theo ghi nhận tại cuộc họp trước"
 
 // CarryRecusals returns the commands that declare, in the item "to" of another meeting, the recusals that apply to an item or
-// to any of its documents. It omits people who are no longer on the roster, and the recusals of the items in carriedToo, whose
-// copies will be the new item's parent or sub-items.
-func (s State) CarryRecusals(item, to ItemID, carriedToo []ItemID, room roster.State) (out []Command) {
-	s.Agenda = slices.DeleteFunc(slices.Clone(s.Agenda), func(id ItemID) bool { return slices.Contains(carriedToo, id) })
+// to any of its documents. It omits people who are no longer on the roster, and the recusals that were declared in the items
+// of omitted.
+func (s State) CarryRecusals(item, to ItemID, omitted []ItemID, room roster.State) (out []Command) {
+	s.Agenda = slices.DeleteFunc(slices.Clone(s.Agenda), func(id ItemID) bool { return slices.Contains(omitted, id) })
 	recusals := s.RecusalsFor(item, VotePlan{})
 	for _, doc := range s.Contents[item].Documents {
 		var vote VotePlan

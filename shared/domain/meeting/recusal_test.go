@@ -89,7 +89,7 @@ func TestItemCarriesEveryRecusalThatCoversIt(t *testing.T) { // [Q2]
 	room := roster.State{People: map[meeting.PersonID]roster.Person{"m5": {ID: "m5"}}}
 	for _, c := range []struct {
 		declaredIn, carried meeting.ItemID
-		carriedToo          []meeting.ItemID
+		omitted             []meeting.ItemID
 		want                int
 	}{
 		{"alpha", "gamma", nil, 1}, // the same file
@@ -100,7 +100,7 @@ func TestItemCarriesEveryRecusalThatCoversIt(t *testing.T) { // [Q2]
 	} {
 		s := newSitting(t, 5, official.CommitteeBody).withSubItems()
 		s.accept(meeting.DeclareRecusal{Item: c.declaredIn, Person: "m5", Reason: "Có người thân dự thầu"})
-		if got := s.state.CarryRecusals(c.carried, "new", c.carriedToo, room); len(got) != c.want {
+		if got := s.state.CarryRecusals(c.carried, "new", c.omitted, room); len(got) != c.want {
 			t.Errorf("%+v: %+v", c, got)
 		}
 	}

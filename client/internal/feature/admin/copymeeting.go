@@ -210,9 +210,16 @@ func (svc *MeetingService) copyRecusals(meetingID string, source meeting.State, 
 			continue
 		}
 
-		relatives := append([]meeting.ItemID{source.Items[item].Parent}, source.SubItems(item)...)
-		carriedToo := slices.DeleteFunc(relatives, func(other meeting.ItemID) bool { return !isCarried(other) })
-		for _, command := range source.CarryRecusals(item, copies[item], carriedToo, svc.device.SessionView().Roster) {
+		var omitted []meeting.ItemID
+		if parent := source.Items[item].Parent; isCarried(parent) {
+			omitted = append(omitted, parent)
+		}
+		// In the parent, the recusal from one sub-item would cover the others.
+		if subItems := source.SubItems(item); slices.ContainsFunc(subItems, func(sub meeting.ItemID) bool { return copies[sub] != "" }) {
+			omitted = append(omitted, subItems...)
+		}
+
+		for _, command := range source.CarryRecusals(item, copies[item], omitted, svc.device.SessionView().Roster) {
 			if err := svc.device.Submit(meetingID, command); err != nil {
 				return err
 			}
