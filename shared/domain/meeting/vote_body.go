@@ -75,8 +75,12 @@ func (s State) BodyDoubt(room roster.State, day org.Date) BodyDoubt {
 	return ""
 }
 
-// IsDecision is false for a procedural vote and for a straw poll, which claim no authority of a body.
-func (p VotePlan) IsDecision() bool {
+// IsDecision is false for a meeting's procedural vote and for a straw poll, which claim no authority of a body. The questions of
+// a consultation have the kind Procedural, but do decide.
+func (s State) IsDecision(p VotePlan) bool {
+	if s.Purpose == ForOpinions {
+		return p.Poll.Rule.IsBinding()
+	}
 	return p.Kind != Procedural && p.Poll.Rule.Set != poll.RuleSetStrawPoll
 }
 
@@ -119,15 +123,18 @@ func (v Voting) wasHeldAsBy(body org.BodyID, room roster.State) bool {
 // HadSeatsOf reports whether the seats of an opened vote, with the recused ones, are exactly the members that the body has on
 // record for the day of the opening. It is false if only the body's leaders are on record.
 func (v Voting) HadSeatsOf(body org.BodyID, room roster.State) bool {
-	var members []PersonID
-	recorded := room.Org.MembersOn(body, org.DateOf(v.Opened))
-	for _, m := range recorded {
-		members = append(members, m.Person)
-	}
-
 	seats := v.Roll.Seats()
 	for _, r := range v.Roll.Recused {
 		seats = append(seats, r.Person)
+	}
+
+	var members []PersonID
+	recorded := room.Org.MembersOn(body, org.DateOf(v.Opened))
+	for _, m := range recorded {
+		// Removing an account does not end its memberships, and has no date.
+		if !room.RemovedPersonIDs[m.Person] || slices.Contains(seats, m.Person) {
+			members = append(members, m.Person)
+		}
 	}
 	return hasMemberList(recorded) && slices.Equal(sortedPeople(seats), sortedPeople(members))
 }

@@ -47,7 +47,7 @@ func (v *View) fillWarnings(c agenda.MeetingContext, version official.Version) {
 // resultsWithUnconfirmedSeats names the decisions in a document whose seats are not known to be those of the meeting's body.
 func resultsWithUnconfirmedSeats(c agenda.MeetingContext, ref meeting.OfficialRef) []string {
 	return nameResults(c.State, ref, func(v meeting.Voting) bool {
-		return c.State.Body != "" && v.Plan.IsDecision() && !v.HadSeatsOf(c.State.Body, c.View.Roster)
+		return c.State.Body != "" && c.State.IsDecision(v.Plan) && !v.HadSeatsOf(c.State.Body, c.View.Roster)
 	})
 }
 

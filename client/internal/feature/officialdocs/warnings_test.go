@@ -77,28 +77,40 @@ func TestGroupOfItemsNeedsNoConclusionForBothLevels(t *testing.T) {
 func TestDecisionOfUnrecordedMembersIsDoubted(t *testing.T) { // [O20]
 	chairman := org.Membership{Person: "an", Role: org.Chairman}
 	three := []meeting.PersonID{"an", "binh", "chi"}
-	documents := []meeting.OfficialRef{{Type: official.Resolution, Key: "i.v"}, {Type: official.Minutes}, {Type: official.Notice}}
+	documents := []meeting.OfficialRef{{Type: official.Resolution, Key: "i.v"}, {Type: official.Minutes}, {Type: official.Notice},
+		{Type: official.OpinionSummary}}
 
 	for name, c := range map[string]struct {
 		recorded  []org.Membership
 		seats     []meeting.PersonID
 		isDoubted bool
 	}{
-		"all members":          {[]org.Membership{chairman, {Person: "binh"}, {Person: "chi"}}, three, false},
-		"other members":        {[]org.Membership{chairman, {Person: "dung"}}, three, true},
-		"no member list":       {[]org.Membership{chairman}, three, true},
-		"the Chairman himself": {[]org.Membership{chairman}, three[:1], true},
+		"all members":            {[]org.Membership{chairman, {Person: "binh"}, {Person: "chi"}}, three, false},
+		"other members":          {[]org.Membership{chairman, {Person: "dung"}}, three, true},
+		"a removed account":      {[]org.Membership{chairman, {Person: "binh"}, {Person: "chi"}, {Person: "removed"}}, three, false},
+		"removed after the vote": {[]org.Membership{chairman, {Person: "removed"}}, []meeting.PersonID{"an", "removed"}, false},
+		"no member list":         {[]org.Membership{chairman}, three, true},
+		"the Chairman himself":   {[]org.Membership{chairman}, three[:1], true},
 	} {
 		vote := meeting.Voting{ID: "v", State: meeting.Announced, Opened: time.Now(), Roll: poll.VoterRoll{Members: c.seats, Voters: c.seats}}
 		vote.Plan.Kind = meeting.Approval
 
 		var context agenda.MeetingContext
 		context.View.Roster.Org.Bodies = map[org.BodyID]org.Body{"committee": {ID: "committee", Members: c.recorded}}
+		context.View.Roster.RemovedPersonIDs = map[meeting.PersonID]bool{"removed": true}
 		context.State.Body = "committee"
 		context.State.Agenda = []meeting.ItemID{"i"}
 		context.State.Contents = map[meeting.ItemID]meeting.Content{"i": {Votes: []meeting.Voting{vote}}}
 
 		for _, ref := range documents {
+			if ref.Type == official.OpinionSummary {
+				vote.Plan, _ = meeting.VoteTemplate(meeting.TemplateResolution)
+				vote.Plan.Kind = meeting.Procedural
+				context.State.Purpose = meeting.ForOpinions
+				context.State.Agenda = []meeting.ItemID{meeting.ConsultationItem}
+				context.State.Contents[meeting.ConsultationItem] = meeting.Content{Votes: []meeting.Voting{vote}}
+			}
+
 			var v View
 			v.Ref = ref
 			v.fillWarnings(context, official.Version{})

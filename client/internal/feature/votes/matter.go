@@ -45,7 +45,7 @@ type VoteInMatter struct {
 }
 
 func (c meetingContext) bodyDoubt(p meeting.VotePlan) meeting.BodyDoubt {
-	if !p.IsDecision() {
+	if !c.State.IsDecision(p) {
 		return ""
 	}
 	return c.BodyDoubt()
