@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -276,6 +277,23 @@ func scrollList(c fyne.Canvas, distance float32) {
 	findAll[*widget.Scroll](c)[1].Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -distance)})
 }
 
+// useAsUIGoroutine returns a function that runs the UI's work for a while on the calling goroutine. Fyne's test driver would
+// run it on the goroutine of the timer that scheduled it.
+func useAsUIGoroutine(t *testing.T) (runFor func(time.Duration)) {
+	queue := make(chan func(), 16)
+	t.Cleanup(mainthread.ReplaceRunner(func(f func()) { queue <- f }))
+	return func(d time.Duration) {
+		for end := time.After(d); ; {
+			select {
+			case f := <-queue:
+				f()
+			case <-end:
+				return
+			}
+		}
+	}
+}
+
 func TestSkippedEntriesDoNotCountAsSeen(t *testing.T) {
 	for name, c := range map[string]struct {
 		step     float32
@@ -290,13 +308,12 @@ func TestSkippedEntriesDoNotCountAsSeen(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				b, on := showOneBallot(t, ballotWithOptions(poll.ChooseMany, 40), lightTheme, smallTabletSize)
+				runFor := useAsUIGoroutine(t)
 				for done := float32(0); done < 3000; done += c.step {
 					scrollList(on, c.step)
-					time.Sleep(c.interval)
-					synctest.Wait()
+					runFor(c.interval)
 				}
-				time.Sleep(2 * ballotsheet.MinTimeInView)
-				synctest.Wait()
+				runFor(3 * ballotsheet.MinTimeInView)
 				if b.continueButton.Enabled() != c.seesAll {
 					t.Errorf("%d entries count as unseen", b.seen.Missing())
 				}
