@@ -45,6 +45,8 @@ func (s *Session) updateRendererVersion(m protocol.Message) {
 	s.mu.Lock()
 	s.recordSaveResult(rendererVersionRecordName, err)
 	clear(s.documentDownloads.cachedPagesByHash) // forces a recount
+	// Since the welcome message, prefetching may have found the parts of the previous version and skipped them.
+	s.documentDownloads.resetPrefetchAttempts()
 	s.mu.Unlock()
 	trySignal(s.wakePrefetchLoop)
 }
