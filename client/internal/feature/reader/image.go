@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/image/draw"
 
-	"phonghop/client/internal/downsample"
+	"phonghop/client/internal/ui/kit/resample"
 	"phonghop/shared/protocol"
 )
 
@@ -58,7 +58,7 @@ func shrinkToWidth(img *image.RGBA, width int) *image.RGBA {
 		return img
 	}
 	if b.Dx()%width == 0 {
-		return downsample.ByFactor(img, b.Dx()/width)
+		return resample.ShrinkByFactor(img, b.Dx()/width)
 	}
 	out := image.NewRGBA(image.Rect(0, 0, width, max(b.Dy()*width/b.Dx(), 1)))
 	draw.ApproxBiLinear.Scale(out, out.Bounds(), img, b, draw.Src, nil)

@@ -13,7 +13,6 @@ import (
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/requests"
-	"phonghop/client/internal/ui/changelist"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/docsearch"
 	"phonghop/client/internal/ui/shell"
@@ -66,7 +65,7 @@ type Services struct {
 	Commands     device.Submitter
 	Agenda       AgendaService
 	Search       docsearch.Service
-	Changes      changelist.Service
+	Changes      changeService
 	Reader       ReaderService
 	Chair        ChairService
 	Ink          InkService

@@ -2,12 +2,11 @@ package readerscreen
 
 import (
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/ui/changelist"
 	"phonghop/shared/domain/ink"
 )
 
-func newChangeList(r *Page) *changelist.Panel {
-	return &changelist.Panel{Shell: r.Shell, Service: r.Changes, MeetingID: r.meetingID, OpenSideBySide: r.OpenVersionComparison,
+func newChangeList(r *Page) *changePanel {
+	return &changePanel{Shell: r.Shell, Service: r.Changes, MeetingID: r.meetingID, OpenSideBySide: r.OpenVersionComparison,
 		Close: func() { r.togglePanel(noPanel) }, ShowArea: func(at agenda.Position, box ink.Box) {
 			if r.panelCoversPage() {
 				r.openSidePanel = noPanel

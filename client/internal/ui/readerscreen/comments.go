@@ -5,7 +5,6 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/reader"
-	"phonghop/client/internal/ui/filecomments"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
@@ -31,7 +30,7 @@ func (r *Page) commentsPanelContent() []fyne.CanvasObject {
 	if r.doc == nil {
 		return nil
 	}
-	return filecomments.List(r.doc, r.readerView, func(c protocol.Comment) {
+	return fileCommentList(r.doc, r.readerView, func(c protocol.Comment) {
 		hit := reader.SearchHit{Position: r.readerView.Position, Hash: r.doc.Hash(), LineRectangles: [][4]float64{c.Box}}
 		hit.Position.Place.Page = c.Page
 		r.openSearchHit(-1, hit)

@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/requests"
-	"phonghop/client/internal/ui/changelist"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/docsearch"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -105,7 +104,7 @@ type Page struct {
 	openSidePanel   sidePanelKind
 	pages           *pageList
 	documentFinder  *docsearch.SearchPanel
-	changes         *changelist.Panel
+	changes         *changePanel
 	isFitModeChosen bool // the initial fit mode has been chosen
 	adjacentInk     adjacentInkViews
 	// scrolledByUser is true if the user has scrolled the page by hand. showsJumpToPresenterButton is true while the
@@ -172,7 +171,7 @@ type readerModel struct {
 	ShowsSignature                 bool // the signers are shown
 	Signatures                     []protocol.Signature
 	Outline                        []protocol.OutlineEntry
-	Changes                        changelist.State
+	Changes                        changePanelState
 	IsConsole                      bool
 }
 

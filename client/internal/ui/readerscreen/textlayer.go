@@ -9,7 +9,6 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/filecomments"
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -168,7 +167,7 @@ func (w *textLayer) actionBar() fyne.CanvasObject {
 	if _, _, ok := r.pageView.Selection(); ok {
 		return w.selectionBar()
 	}
-	return filecomments.Bar(w.tappedComment, r.commentsMenu(), func() { w.tappedComment = nil; r.Shell.Redraw() })
+	return fileCommentBar(w.tappedComment, r.commentsMenu(), func() { w.tappedComment = nil; r.Shell.Redraw() })
 }
 
 // linkBar shows the URL of an external link. The app never opens such a link, because the device may have no Internet

@@ -7,7 +7,6 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/ui/filecomments"
 	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -98,7 +97,7 @@ func (r *Page) toolsMenu() (items []widget.MenuItem) {
 			func() { r.EditSpeakingNote(r.meetingID, v.Position.Item) })
 		add(r.doc != nil && !r.documentRules.NoDownload, icons.Download, "ink.save", pen.showSaveMenu)
 		add(r.doc != nil && !v.IsReadOnly && !r.documentRules.IsConfidential() && r.Shell.Options.PickFiles != nil, icons.Upload, "ink.import",
-			func() { filecomments.Import(r.Shell, r.Ink, r.meetingID) })
+			func() { importComments(r.Shell, r.Ink, r.meetingID) })
 	}
 	add(!r.isIndependent() && !v.Position.IsZero() && v.LastAllowedPage == 0 && !r.isTinyWindow, icons.PanelRight, "compare.side_by_side",
 		func() { r.OpenSideBySide(r.meetingID, v.Position) })

@@ -2,7 +2,6 @@ package readerscreen
 
 import (
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/readertoast"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -11,7 +10,7 @@ type meetingChangeTracker struct {
 	initialized    bool
 	hasNewItem     bool // the console has not moved to the running item yet
 	meetingWasOpen bool // the meeting was in progress while the reader was open
-	toasts         readertoast.Notifier
+	toasts         notifier
 }
 
 // observe records the current meeting state, and reports its changes to the user.
@@ -20,11 +19,11 @@ func (c *meetingChangeTracker) observe(r *Page) {
 		return
 	}
 	if !c.initialized {
-		c.initialized, c.toasts = true, readertoast.Notifier{Shell: r.Shell, Commands: r.Commands, MeetingID: r.meetingID,
+		c.initialized, c.toasts = true, notifier{Shell: r.Shell, Commands: r.Commands, MeetingID: r.meetingID,
 			LoadMeeting: r.Agenda.Meeting, OpenNewVersion: r.openChanges, ShowArea: r.ShowArea}
 	}
 	v := r.readerView
-	c.toasts.Observe(readertoast.State{View: v, OldNotes: r.annotator.positionOfOldVersionNotes(),
+	c.toasts.Observe(noticeState{View: v, OldNotes: r.annotator.positionOfOldVersionNotes(),
 		CanShowLockBanner: r.canShowLockBanner(), HidesVersionBanner: r.hidesVersionBanner(), IsConsole: r.IsConsole()})
 	c.meetingWasOpen = c.meetingWasOpen || v.Phase == meeting.Open || v.Phase == meeting.Paused
 }

@@ -14,7 +14,6 @@ import (
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
-	"phonghop/client/internal/ui/kit/pagecrop"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -51,9 +50,9 @@ type View struct {
 // reflowedPage is the reflowed content of a page.
 type reflowedPage struct {
 	blocks                                 []reflow.Block
-	croppedImages                          []*pagecrop.CroppedImage // one per block; nil for text blocks
-	err                                    error                    // set if loading failed
-	isPending, isUnreadable, isMachineRead bool                     // see protocol.PageText
+	croppedImages                          []*CroppedImage // one per block; nil for text blocks
+	err                                    error           // set if loading failed
+	isPending, isUnreadable, isMachineRead bool            // see protocol.PageText
 }
 
 // isBlank reports whether the page has no text to reflow.
@@ -167,13 +166,13 @@ func reflowPage(t protocol.PageText, img *image.RGBA, w, h float32, colorMode pa
 	t, upright, width, height := reflow.Upright(t, reflow.Image{Pix: img.Pix, Stride: img.Stride, W: img.Rect.Dx(), H: img.Rect.Dy()}, float64(w), float64(h))
 	img = &image.RGBA{Pix: upright.Pix, Stride: upright.Stride, Rect: image.Rect(0, 0, upright.W, upright.H)}
 	out := &reflowedPage{blocks: reflow.Page(t, width, height, reflow.FindFigures(upright, t, width, height)), isMachineRead: t.Recognized}
-	out.croppedImages = make([]*pagecrop.CroppedImage, len(out.blocks))
+	out.croppedImages = make([]*CroppedImage, len(out.blocks))
 	if out.isBlank() {
 		return out // the page is shown instead
 	}
 	for i, k := range out.blocks {
 		if k.Kind == reflow.ImageRegion {
-			out.croppedImages[i] = pagecrop.NewCroppedImage(img, display.PageRectOf(k.Box), float32(width), float32(height), colorMode)
+			out.croppedImages[i] = NewCroppedImage(img, display.PageRectOf(k.Box), float32(width), float32(height), colorMode)
 		}
 	}
 	return out
@@ -278,7 +277,7 @@ func (v *View) buildBlock(i int, b reflow.Block, scale float32) fyne.CanvasObjec
 	case reflow.ImageRegion:
 		const zoom = 1.2 // scales 11-point table text to about the size of small UI text
 		if p := v.page.croppedImages[i]; p != nil {
-			return pagecrop.NewCropView(p, zoom*max(scale/reflowTextScales[defaultTextScaleIndex], 1), v.Scroll, v.exit)
+			return NewCropView(p, zoom*max(scale/reflowTextScales[defaultTextScaleIndex], 1), v.Scroll, v.exit)
 		}
 		return nil
 	}

@@ -1,14 +1,12 @@
 package pageview
 
-import "phonghop/client/internal/ui/kit/pagescan"
-
 // zoomToColumn zooms so that the text column at a view position fills the width, keeping the vertical position. It
 // returns false if there is no column or the zoom would barely change.
 func (v *PageView) zoomToColumn(x, y float32) bool {
 	const margin, minimum = 0.012, 1.15 // fraction of the page width; minimum zoom gain
 	g := &v.geometry
 	px, py := (x+g.offsetX)/g.zoom, (y+g.offsetY)/g.zoom
-	left, right, ok := pagescan.TextColumnAt(v.previewsByPage[v.page], px/g.pageWidth, py/g.pageHeight)
+	left, right, ok := textColumnAt(v.previewsByPage[v.page], px/g.pageWidth, py/g.pageHeight)
 	if !ok {
 		return false
 	}

@@ -12,7 +12,6 @@ import (
 	"sync"
 	"time"
 
-	"phonghop/client/internal/downsample"
 	"phonghop/client/internal/platform/jsyield"
 	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/client/internal/ui/kit/resample"
@@ -301,7 +300,7 @@ func (p *pageRenderer) renderFromImage(plan renderPlan, width int) (renderedPage
 	out := renderedPage{renderPlan: plan, sourceWidth: width, isBestQuality: !needsTiles(plan, width), img: scaled}
 	small := imageKey{page: plan.page, width: ImageWidthSmall}
 	if !p.images.has(small) && p.cachedImageWidth(plan.page) >= width {
-		p.images.put(small, downsample.ByFactor(img, width/ImageWidthSmall))
+		p.images.put(small, resample.ShrinkByFactor(img, width/ImageWidthSmall))
 	}
 	out.preview, _ = p.images.get(small)
 	return out, nil

@@ -9,8 +9,6 @@ import (
 	"pgregory.net/rapid"
 
 	"phonghop/client/internal/platform/pointer"
-
-	"phonghop/client/internal/ui/kit/pagescan"
 )
 
 // An image, a renderPlan and a point must all rotate in the same way. Undoing the rotation must give the original
@@ -143,12 +141,12 @@ func TestZoomToColumn(t *testing.T) {
 		{"left", 0.3, 0.6, 0.1, 0.475, true}, {"right", 0.7, 0.6, 0.54, 0.89, true}, {"title", 0.5, 0.09, 0.1, 0.89, true},
 		{"below all", 0.5, 0.99, 0, 0, false},
 	} {
-		left, right, ok := pagescan.TextColumnAt(img, c.x, c.y)
+		left, right, ok := textColumnAt(img, c.x, c.y)
 		if ok != c.ok || ok && (abs32(left-c.left) > 0.02 || abs32(right-c.right) > 0.02) {
 			t.Errorf("%s: %.3f to %.3f, %t", c.name, left, right, ok)
 		}
 	}
-	if _, _, ok := pagescan.TextColumnAt(nil, 0.5, 0.5); ok {
+	if _, _, ok := textColumnAt(nil, 0.5, 0.5); ok {
 		t.Error("no picture has a column")
 	}
 }

@@ -2,8 +2,6 @@ package pageview
 
 import (
 	"image"
-
-	"phonghop/client/internal/ui/kit/pagescan"
 )
 
 // horizontalRange is a horizontal range of a page, in points.
@@ -72,6 +70,6 @@ func (v *PageView) updateTextSpan(page int) {
 
 // findNonBlankRange returns the horizontal range that is not blank on a page of the given width.
 func findNonBlankRange(img *image.RGBA, width float32) horizontalRange {
-	from, to := pagescan.NonBlankRange(img)
+	from, to := nonBlankRange(img)
 	return horizontalRange{from * width, to * width}
 }

@@ -4,8 +4,6 @@ import (
 	"encoding/binary"
 	"image"
 	"image/color"
-
-	"phonghop/client/internal/downsample"
 )
 
 // Tile stores a tile compactly. A single-colour tile needs almost no memory, and a greyscale tile needs a quarter
@@ -99,7 +97,7 @@ func (s *PalettedRows) Row(y, x int, row []uint32) {
 	}
 }
 
-// Shrink returns the image at 1/factor of its size, as downsample.ByFactor does. factor is from 1 to 16.
+// Shrink returns the image at 1/factor of its size, as ShrinkByFactor does. factor is from 1 to 16.
 func (s *PalettedRows) Shrink(factor int) *image.RGBA {
 	w, h := s.Size()
 	factor = min(factor, w, h)
@@ -111,7 +109,7 @@ func (s *PalettedRows) Shrink(factor int) *image.RGBA {
 			binary.LittleEndian.PutUint32(strip.Pix[y%factor*strip.Stride+4*x:], c)
 		}
 		if y%factor == factor-1 {
-			copy(out.Pix[y/factor*out.Stride:], downsample.ByFactor(strip, factor).Pix)
+			copy(out.Pix[y/factor*out.Stride:], ShrinkByFactor(strip, factor).Pix)
 		}
 	}
 	return out

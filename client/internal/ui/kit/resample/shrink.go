@@ -1,15 +1,14 @@
-// Package downsample shrinks opaque page images by a whole factor, much faster than a general scaler.
-package downsample
+package resample
 
 import (
 	"encoding/binary"
 	"image"
 )
 
-// ByFactor returns img reduced to 1/factor of its width and height; factor is from 1 to 16. Each pixel of the result is
+// ShrinkByFactor returns img reduced to 1/factor of its width and height; factor is from 1 to 16. Each pixel of the result is
 // the mean of a square of img, and is opaque. Incomplete squares at the right and bottom edges are dropped. An image
 // smaller than one square is returned unchanged.
-func ByFactor(img *image.RGBA, factor int) *image.RGBA {
+func ShrinkByFactor(img *image.RGBA, factor int) *image.RGBA {
 	w, h := img.Rect.Dx()/factor, img.Rect.Dy()/factor
 	if factor == 1 || w == 0 || h == 0 {
 		return img

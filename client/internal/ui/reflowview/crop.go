@@ -1,5 +1,4 @@
-// Package pagecrop shows one region of a document page.
-package pagecrop
+package reflowview
 
 import (
 	"image"

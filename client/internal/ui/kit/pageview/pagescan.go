@@ -1,5 +1,4 @@
-// Package pagescan finds the text on a page from a small image of it, so that it also works for scans.
-package pagescan
+package pageview
 
 import "image"
 
@@ -11,9 +10,9 @@ const (
 	minColorDifferenceFromBackground = 30    // minimum difference from the background colour
 )
 
-// TextColumnAt returns the left and right edges of the text column at a point of a full-page image. Coordinates are
+// textColumnAt returns the left and right edges of the text column at a point of a full-page image. Coordinates are
 // fractions of the page size; ok is false if there is no column.
-func TextColumnAt(img *image.RGBA, x, y float32) (left, right float32, ok bool) {
+func textColumnAt(img *image.RGBA, x, y float32) (left, right float32, ok bool) {
 	if img == nil || img.Bounds().Empty() {
 		return 0, 0, false
 	}
@@ -59,9 +58,9 @@ func findColumnEdge(hasInk []bool, start, step, gap int) int {
 // scans.
 const blankPixelThreshold = 0xE0
 
-// NonBlankRange returns the horizontal range of a full-page image that is not blank, as fractions of its width. Both
+// nonBlankRange returns the horizontal range of a full-page image that is not blank, as fractions of its width. Both
 // results are 0 for a blank page.
-func NonBlankRange(img *image.RGBA) (from, to float32) {
+func nonBlankRange(img *image.RGBA) (from, to float32) {
 	if img == nil || img.Rect.Empty() {
 		return 0, 0
 	}

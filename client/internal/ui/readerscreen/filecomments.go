@@ -1,6 +1,4 @@
-// Package filecomments is the reader's part for annotations from other PDF programs. [List] shows those that came with a
-// document, and [Import] adds those of an annotated copy to the user's notes.
-package filecomments
+package readerscreen
 
 import (
 	"fyne.io/fyne/v2"
@@ -17,8 +15,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// List returns a document's comments with their authors, as far as the user may read ahead. A tap on one calls show.
-func List(doc display.Document, v reader.View, show func(protocol.Comment)) []fyne.CanvasObject {
+// fileCommentList returns a document's comments with their authors, as far as the user may read ahead. A tap on one calls show.
+func fileCommentList(doc display.Document, v reader.View, show func(protocol.Comment)) []fyne.CanvasObject {
 	comments, count := doc.Comments()
 	var cards []fyne.CanvasObject
 	for _, c := range comments {
@@ -35,9 +33,9 @@ func List(doc display.Document, v reader.View, show func(protocol.Comment)) []fy
 	return out
 }
 
-// Bar shows a tapped comment with a button for each action, or returns nil if c is nil. Every button calls onClose. A long
-// comment is cut; List has all of it.
-func Bar(c *protocol.Comment, actions []widget.MenuItem, onClose func()) fyne.CanvasObject {
+// fileCommentBar shows a tapped comment with a button for each action, or returns nil if c is nil. Every button calls onClose. A long
+// comment is cut; fileCommentList has all of it.
+func fileCommentBar(c *protocol.Comment, actions []widget.MenuItem, onClose func()) fyne.CanvasObject {
 	if c == nil {
 		return nil
 	}
@@ -50,13 +48,13 @@ func Bar(c *protocol.Comment, actions []widget.MenuItem, onClose func()) fyne.Ca
 	return widget.Column(8, widget.NewText(i18n.Join(": ", c.Author, c.Text), style), widget.NewWrappingRow(8, buttons...))
 }
 
-// Importer is implemented by annotations.Service.
-type Importer interface {
+// commentImporter is implemented by annotations.Service.
+type commentImporter interface {
 	Import(meetingID string, file session.UploadFile, done func(annotations.ImportResult, error))
 }
 
-// Import lets the user choose an annotated copy of the meeting's open document, imports its marks and shows the result.
-func Import(s *shell.Shell, notes Importer, meetingID string) {
+// importComments lets the user choose an annotated copy of the meeting's open document, imports its marks and shows the result.
+func importComments(s *shell.Shell, notes commentImporter, meetingID string) {
 	s.Options.PickFiles(false, func(files []admin.File) {
 		if len(files) == 0 {
 			return

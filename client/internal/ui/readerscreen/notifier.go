@@ -1,6 +1,4 @@
-// Package readertoast tells a person who is reading about changes that the page itself does not explain. Use it only on
-// Fyne's main goroutine.
-package readertoast
+package readerscreen
 
 import (
 	"phonghop/client/internal/core/device"
@@ -13,8 +11,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// State is what the reader shows.
-type State struct {
+// noticeState is what the reader shows.
+type noticeState struct {
 	reader.View
 	// OldNotes is a page of an earlier version whose notes could not be transferred. It is zero if there is none.
 	OldNotes agenda.Position
@@ -25,8 +23,8 @@ type State struct {
 	IsConsole          bool
 }
 
-// Notifier shows one toast for each change of a reader's state. All exported fields are required.
-type Notifier struct {
+// notifier shows one toast for each change of a reader's state. All exported fields are required.
+type notifier struct {
 	Shell          *shell.Shell
 	Commands       device.Submitter
 	MeetingID      string
@@ -34,7 +32,7 @@ type Notifier struct {
 	OpenNewVersion func()
 	ShowArea       func(agenda.Position, ink.Box)
 
-	previous    State
+	previous    noticeState
 	hasPrevious bool
 	// awaitsOldNotes is set when the reader moves to a later version, because its notes may be matched only afterwards.
 	awaitsOldNotes bool
@@ -43,7 +41,7 @@ type Notifier struct {
 }
 
 // Observe compares now with the state of the previous call. If several things changed, the last toast replaces the others.
-func (n *Notifier) Observe(now State) {
+func (n *notifier) Observe(now noticeState) {
 	before, hasPrevious := n.previous, n.hasPrevious
 	n.previous, n.hasPrevious = now, true
 	if hasPrevious {
@@ -59,7 +57,7 @@ func (n *Notifier) Observe(now State) {
 }
 
 // reportReturnToPresenter shows a toast if the chair has moved all participants back to the presented page.
-func (n *Notifier) reportReturnToPresenter(before, now State) {
+func (n *notifier) reportReturnToPresenter(before, now noticeState) {
 	at := now.Presenting.Position
 	wasMoved := at.Item != "" && at.Item == before.Presenting.Position.Item && now.ReturnToPresenterCount > before.ReturnToPresenterCount
 	if wasMoved && !now.Presenting.UserIsPresenter && !now.CanReturnAllToPresenter {
@@ -69,7 +67,7 @@ func (n *Notifier) reportReturnToPresenter(before, now State) {
 
 // reportVersions shows a toast if the document was replaced, or if notes stayed on its old version. A narrow top bar has only
 // an icon for either.
-func (n *Notifier) reportVersions(before, now State) {
+func (n *notifier) reportVersions(before, now noticeState) {
 	from, to := before.Position.Place, now.Position.Place
 	if from.Document != to.Document || from.Version != to.Version {
 		n.awaitsOldNotes = from.Document == to.Document && to.Version > from.Version
@@ -83,21 +81,21 @@ func (n *Notifier) reportVersions(before, now State) {
 	}
 }
 
-func (n *Notifier) showVersionToast(text, actionLabel string, action func()) {
+func (n *notifier) showVersionToast(text, actionLabel string, action func()) {
 	n.versionToast = text
 	n.Shell.ShowToastWithAction(text, actionLabel, action)
 }
 
 // HideVersionToast removes a toast about the versions of the open document. Call it when the reader closes. It does nothing on
 // the zero value.
-func (n *Notifier) HideVersionToast() {
+func (n *notifier) HideVersionToast() {
 	if n.versionToast != "" {
 		n.Shell.HideToastWithText(n.versionToast)
 	}
 }
 
 // offerCheckIn reminds a person without recorded attendance, who cannot see the meeting page's button while reading.
-func (n *Notifier) offerCheckIn() {
+func (n *notifier) offerCheckIn() {
 	if m := n.LoadMeeting(n.MeetingID); m.CheckIn.CanCheckIn && m.CheckIn.Presence == "" {
 		n.Shell.ShowToastWithAction(i18n.T("attendance.not_yet_me"), i18n.T("attendance.i_am_here"), func() {
 			err := n.Commands.Submit(n.MeetingID, meeting.RecordPresence{As: attendance.Present, Sitting: m.SittingCount})

@@ -1,4 +1,4 @@
-package downsample
+package resample
 
 import (
 	"image"
@@ -13,7 +13,7 @@ func TestByFactorAveragesSquares(t *testing.T) {
 		draw.Draw(img, img.Rect, image.White, image.Point{}, draw.Src)
 		draw.Draw(img, image.Rect(factor, 0, 2*factor, factor), image.NewUniform(color.RGBA{200, 10, 30, 255}), image.Point{}, draw.Src)
 		draw.Draw(img, image.Rect(2*factor, 0, 3*factor, 1), image.Black, image.Point{}, draw.Src)
-		out := ByFactor(img, factor)
+		out := ShrinkByFactor(img, factor)
 		if out.Rect != image.Rect(0, 0, 3, 1) {
 			t.Fatalf("factor %d: bounds %v", factor, out.Rect)
 		}

@@ -1,4 +1,4 @@
-package pagecrop
+package reflowview
 
 import (
 	"image"

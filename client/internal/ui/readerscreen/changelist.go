@@ -1,5 +1,4 @@
-// Package changelist is the reader's panel that lists what changed in a version of a document, and marks it on the pages.
-package changelist
+package readerscreen
 
 import (
 	"cmp"
@@ -24,8 +23,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Service is the part of reader.Service that this package uses. No method blocks.
-type Service interface {
+// changeService is the part of reader.Service that this package uses. No method blocks.
+type changeService interface {
 	Versions(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (title string, versions []reader.VersionRow)
 	VersionReadBefore(meetingID string, doc meeting.LayerID, version int) int
 	Changes(meetingID string, item meeting.ItemID, oldHash, newHash string) (*protocol.Changes, error)
@@ -34,18 +33,18 @@ type Service interface {
 // rowsPerStep is how many changes are listed at first, and added by "show more".
 const rowsPerStep = 30
 
-// Panel compares the version that the reader shows with an earlier one. The marks stay after the panel closes, until
+// changePanel compares the version that the reader shows with an earlier one. The marks stay after the panel closes, until
 // the reader shows another version or document.
-type Panel struct {
+type changePanel struct {
 	Shell     *shell.Shell
-	Service   Service
+	Service   changeService
 	MeetingID string
 
 	ShowArea       func(agenda.Position, ink.Box)
 	OpenSideBySide func(meetingID string, position agenda.Position, oldVersion int)
 	Close          func()
 
-	state         State
+	state         changePanelState
 	position      agenda.Position
 	leftPosition  agenda.Position // see StartFrom
 	chosenVersion int
@@ -53,8 +52,8 @@ type Panel struct {
 	extraRows     int
 }
 
-// State is the visible state of a Panel.
-type State struct {
+// changePanelState is the visible state of a changePanel.
+type changePanelState struct {
 	IsOn            bool // the changes are marked
 	Earlier         []reader.VersionRow
 	Old, New        reader.VersionRow
@@ -65,15 +64,15 @@ type State struct {
 }
 
 // StartFrom counts the version at a position as read. Following the presenter does not record that.
-func (p *Panel) StartFrom(at agenda.Position) { p.leftPosition = at }
+func (p *changePanel) StartFrom(at agenda.Position) { p.leftPosition = at }
 
 // Load updates the comparison for what the reader shows.
-func (p *Panel) Load(v reader.View, isOpen bool) State {
+func (p *changePanel) Load(v reader.View, isOpen bool) changePanelState {
 	at, layer := v.Position, agenda.LayerAt(v.Position)
 	if layer != agenda.LayerAt(p.position) || at.Place.Version != p.position.Place.Version {
 		p.state.IsOn, p.chosenVersion, p.extraRows = false, 0, 0
 	}
-	p.position, p.state = at, State{IsOn: p.state.IsOn || isOpen}
+	p.position, p.state = at, changePanelState{IsOn: p.state.IsOn || isOpen}
 	s := &p.state
 	if !s.IsOn {
 		return *s
@@ -99,7 +98,7 @@ func (p *Panel) Load(v reader.View, isOpen bool) State {
 }
 
 // Count returns the number of changes, or 0 if none are marked.
-func (p *Panel) Count() int {
+func (p *changePanel) Count() int {
 	if r := p.state.Result; r != nil {
 		return len(r.Changes) + r.Omitted
 	}
@@ -107,7 +106,7 @@ func (p *Panel) Count() int {
 }
 
 // Title returns the panel's heading.
-func (p *Panel) Title() string {
+func (p *changePanel) Title() string {
 	if p.Count() == 0 {
 		return i18n.T("changes.title")
 	}
@@ -115,7 +114,7 @@ func (p *Panel) Title() string {
 }
 
 // readableChanges returns the changes on the pages that the chair lets the user read.
-func (p *Panel) readableChanges() (out []*protocol.Change) {
+func (p *changePanel) readableChanges() (out []*protocol.Change) {
 	if s := p.state; s.Result != nil {
 		for i, c := range s.Result.Changes {
 			if s.LastAllowedPage == 0 || c.Page <= s.LastAllowedPage {
@@ -127,7 +126,7 @@ func (p *Panel) readableChanges() (out []*protocol.Change) {
 }
 
 // Highlights returns the marks for a page.
-func (p *Panel) Highlights(page int) (out []pageview.Highlight) {
+func (p *changePanel) Highlights(page int) (out []pageview.Highlight) {
 	for _, c := range p.readableChanges() {
 		if c.Page != page {
 			continue
@@ -140,7 +139,7 @@ func (p *Panel) Highlights(page int) (out []pageview.Highlight) {
 }
 
 // Draw builds the body of the panel.
-func (p *Panel) Draw() []fyne.CanvasObject {
+func (p *changePanel) Draw() []fyne.CanvasObject {
 	s := p.state
 	if len(s.Earlier) == 0 {
 		return []fyne.CanvasObject{note(i18n.T("changes.first_version"))}
@@ -183,7 +182,7 @@ func uploadTime(v reader.VersionRow) string {
 	return datefmt.DayAndMonth(v.UploadedAt.Local()) + ", " + datefmt.Time(v.UploadedAt.Local())
 }
 
-func (p *Panel) chooseVersion() {
+func (p *changePanel) chooseVersion() {
 	var items []widget.MenuItem
 	for _, v := range slices.Backward(p.state.Earlier) {
 		item := widget.MenuItem{Icon: icons.FileText, Label: i18n.T("compare.version_short", v.Number, uploadTime(v)), Run: func() {
@@ -199,7 +198,7 @@ func (p *Panel) chooseVersion() {
 }
 
 // messages says why the list is empty, incomplete or uncertain.
-func (p *Panel) messages() (out []string) {
+func (p *changePanel) messages() (out []string) {
 	s, r := p.state, p.state.Result
 	switch {
 	case s.FailureCode == protocol.CodeConfidential:
@@ -238,7 +237,7 @@ func pageRanges(pages []int) string {
 }
 
 // rows lists the changes of wording first, and then those of punctuation and capitals.
-func (p *Panel) rows() (out []fyne.CanvasObject) {
+func (p *changePanel) rows() (out []fyne.CanvasObject) {
 	all, listed := p.readableChanges(), 0
 	for _, isMinor := range []bool{false, true} {
 		var rows []fyne.CanvasObject
@@ -264,7 +263,7 @@ func (p *Panel) rows() (out []fyne.CanvasObject) {
 	return out
 }
 
-func (p *Panel) show(c *protocol.Change) {
+func (p *changePanel) show(c *protocol.Change) {
 	at, area := p.position, ink.Box{}
 	if len(c.Boxes) > 0 {
 		b := c.Boxes[0]

@@ -1,4 +1,4 @@
-package changelist
+package readerscreen
 
 import (
 	"strings"

@@ -1,4 +1,4 @@
-package changelist
+package readerscreen
 
 import (
 	"slices"
@@ -121,7 +121,7 @@ func TestBannerComparesWithTheShownVersion(t *testing.T) {
 
 func TestMarksStayUntilAnotherDocumentIsShown(t *testing.T) {
 	f := replacedDraft()
-	p, v := &Panel{Service: f}, f.ReaderView
+	p, v := &changePanel{Service: f}, f.ReaderView
 	var counts []int
 	load := func(isOpen bool) {
 		p.Load(v, isOpen)
