@@ -3,25 +3,25 @@ package app
 import (
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/waitingbar"
+	"phonghop/client/internal/ui/chairscreen"
 )
 
 // Footer implements shell.FooterProvider. It shows the chair what waits on every screen except the console.
 func (a *App) Footer() (model any, build func() fyne.CanvasObject) {
-	var entries []waitingbar.Entry
+	var entries []chairscreen.WaitingEntry
 	w := a.agenda.WaitingForChair()
 	if page, ok := a.Shell.TopView().(interface{ ShowsDraftConclusion(meetingID string) bool }); ok && page.ShowsDraftConclusion(w.Meeting) {
 		w.DraftConclusions = max(0, w.DraftConclusions-1)
 	}
 	shownByView := isConsoleOf(a.Shell.TopView(), w.Meeting) && a.Shell.Host.Stack.Depth() == 0
 	if w.Meeting != "" && !shownByView && !a.Shell.Options.ShowProjectorView {
-		entries = waitingbar.Entries(w, len(a.Requests.Requests.Announcements(w.Meeting)))
+		entries = chairscreen.WaitingEntries(w, len(a.Requests.Requests.Announcements(w.Meeting)))
 	}
 	if len(entries) == 0 {
 		return nil, func() fyne.CanvasObject { return nil }
 	}
 	return []any{w.Meeting, entries}, func() fyne.CanvasObject {
-		return waitingbar.New(entries, func() {
+		return chairscreen.NewWaitingBar(entries, func() {
 			a.OpenChairConsole(w.Meeting)
 		})
 	}

@@ -8,9 +8,9 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/ui/app"
+	"phonghop/client/internal/ui/chairscreen"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/waitingbar"
 )
 
 func TestChairSeesWhatWaitsOnEveryScreen(t *testing.T) {
@@ -30,7 +30,7 @@ func TestChairSeesWhatWaitsOnEveryScreen(t *testing.T) {
 		}
 	}
 	s.AssertScreenshot("waiting-item-phone")
-	if screentest.FindAll[*waitingbar.Bar](s)[0].Tapped(nil); s.TopViewTypeName() != "*readerscreen.Page" {
+	if screentest.FindAll[*chairscreen.WaitingBar](s)[0].Tapped(nil); s.TopViewTypeName() != "*readerscreen.Page" {
 		t.Error("a tap does not open the console")
 	}
 }
@@ -42,7 +42,7 @@ func TestOpenConclusionIsNotListedAsWaiting(t *testing.T) {
 		f.ReaderView.Waiting = agenda.WaitingForChair{Meeting: "m", DraftConclusions: drafts}
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 		screentest.ScreensOf[*app.App](s).Minutes.OpenConclusion("m", "i2")
-		if got := len(screentest.FindAll[*waitingbar.Bar](s)); got != wantBars {
+		if got := len(screentest.FindAll[*chairscreen.WaitingBar](s)); got != wantBars {
 			t.Errorf("%d drafts: %d bars, want %d", drafts, got, wantBars)
 		}
 	}

@@ -14,7 +14,6 @@ import (
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/floorscreen"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/votescreen"
 	"phonghop/shared/domain/attendance"
@@ -25,7 +24,7 @@ import (
 
 // fakeConsoleServices is a fake controller. It returns a fixed view, records commands and answers with a preset error.
 type fakeConsoleServices struct {
-	floorscreen.SpeakerQueueService
+	SpeakerQueueService
 	votescreen.ChairActions
 	view             chair.ConsoleView
 	recordedCommands []string

@@ -6,7 +6,6 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/chair"
-	"phonghop/client/internal/ui/floorscreen"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -54,7 +53,7 @@ func (f *footer) refresh() {
 func (f *footer) bigButtonLabel() string {
 	step, queue := f.screen.view.NextStep, f.screen.floor.View().Queue
 	if step.Kind == chair.StepCallSpeaker && len(queue) > 0 && queue[0].ID == step.Person {
-		label, size := i18n.T("chair.call", floorscreen.AddressedName(queue[0].FormOfAddress, queue[0].PersonRow)), f.bigButtonSize()
+		label, size := i18n.T("chair.call", addressedName(queue[0].FormOfAddress, queue[0].PersonRow)), f.bigButtonSize()
 		if widget.NewText(label, widget.StyleCardTitle).HeightFor(size.Width-theme.Scaled(40)) <= size.Height {
 			return label
 		}

@@ -19,7 +19,6 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen"
-	"phonghop/client/internal/ui/waitingbar"
 	"phonghop/shared/domain/floor"
 )
 
@@ -146,9 +145,9 @@ func (p *panel) refreshSummary(caption, name string) {
 	}
 	waiting := s.view.Waiting
 	waiting.Meeting, waiting.DraftConclusions = s.meetingID, len(s.view.DraftConclusions) // also outside a sitting
-	entries := waitingbar.Entries(waiting, len(s.announcements))
+	entries := WaitingEntries(waiting, len(s.announcements))
 	p.summary.RebuildIfChanged([]any{line, len(p.clock.Text()), entries, s.windowSize()}, func() fyne.CanvasObject {
-		open := waitingbar.New(entries, p.openSheet)
+		open := NewWaitingBar(entries, p.openSheet)
 		if open == nil {
 			open = widget.NewButton(i18n.T("waiting.nothing"), widget.ButtonPlain, p.openSheet).WithIcon(icons.ChevronUp)
 		}

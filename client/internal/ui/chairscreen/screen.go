@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/requests"
-	"phonghop/client/internal/ui/floorscreen"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -46,7 +45,7 @@ type Screen struct {
 	// refreshClosingDialog keeps the question before the end of a vote up to date. It may be nil.
 	refreshClosingDialog func()
 
-	floor       *floorscreen.Section
+	floor       *floorSection
 	votes       *votescreen.ChairPanel
 	scriptPanel *scriptview.Panel
 
@@ -60,7 +59,7 @@ type Screen struct {
 // New creates the console for a meeting. The controller must already be subscribed to that meeting.
 func New(sh *shell.Shell, services Services, links Links, meetingID string) *Screen {
 	s := &Screen{shell: sh, services: services, links: links, meetingID: meetingID, pageStack: sh.Host.Stack,
-		floor:       floorscreen.NewSection(services.Speakers, services.Commands, meetingID, sh.ShowCommandResult),
+		floor:       newFloorSection(services.Speakers, services.Commands, meetingID, sh.ShowCommandResult),
 		votes:       votescreen.NewChairPanel(services.Votes, services.Commands, sh.Drafts, meetingID, sh.Host.Save),
 		scriptPanel: scriptview.NewPanel(services.Scripts, services.Commands, sh.Drafts),
 		header:      pane.NewComponent(), placeholder: pane.NewComponent(), timeChip: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}

@@ -4,7 +4,6 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/requests"
-	"phonghop/client/internal/ui/floorscreen"
 	"phonghop/client/internal/ui/scriptview"
 	"phonghop/client/internal/ui/votescreen"
 	"phonghop/shared/domain/meeting"
@@ -15,7 +14,7 @@ import (
 type Services struct {
 	Commands      device.Submitter
 	Chair         ChairService
-	Speakers      floorscreen.SpeakerQueueService
+	Speakers      SpeakerQueueService
 	Votes         votescreen.ChairActions
 	Announcements AnnouncementService
 	Scripts       scriptview.Service

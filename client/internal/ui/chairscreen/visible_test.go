@@ -25,7 +25,6 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/waitingbar"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -62,7 +61,7 @@ func TestWhateverWaitsIsVisibleWithoutScrolling(t *testing.T) {
 			s, c := showConsole(t, busySitting(), theme.Options{Mode: theme.Light}, size)
 			if uitest.AssertAccessible(t, c); !s.hasSidePanel() {
 				screentest.AssertWaitingIsVisible(t, c)
-				test.Tap(findAll[*waitingbar.Bar](c)[0])
+				test.Tap(findAll[*WaitingBar](c)[0])
 			}
 			for _, text := range []string{"Lê Bá Khoát", "3:20", i18n.T("floor.waiting", 20), "Ngọc Ánh", i18n.T("chair.draft_of", "1"),
 				i18n.T("question.waiting", 3), i18n.T("chair.wishes", 2), i18n.T("waiting.guests", 4), i18n.T("waiting.notices", 1),

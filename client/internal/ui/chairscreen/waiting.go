@@ -11,7 +11,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen"
-	"phonghop/client/internal/ui/waitingbar"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -147,8 +146,8 @@ func (s *Screen) waitingPeopleText() string {
 	}
 	lines := []string{i18n.T("waiting.in_item", w.ItemNumber)}
 	w.Questions -= w.QuestionsElsewhere
-	for _, e := range waitingbar.Entries(w, 0) {
-		if e.Kind <= waitingbar.PresenterRequests {
+	for _, e := range WaitingEntries(w, 0) {
+		if e.Kind <= PresenterRequests {
 			lines = append(lines, e.Label())
 		}
 	}

@@ -13,7 +13,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/votescreen/voteslide"
+	"phonghop/client/internal/ui/votescreen"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/discovery"
 )
@@ -164,7 +164,7 @@ func expectedAttendees(v chair.ProjectorView, limit, slide int) []fyne.CanvasObj
 	if len(v.ExpectedAttendees) == 0 && v.GuestCount == 0 {
 		return nil
 	}
-	part, from := voteslide.Paginate(v.ExpectedAttendees, limit, slide)
+	part, from := votescreen.PaginateSlide(v.ExpectedAttendees, limit, slide)
 	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("projector.expected"), widget.StyleHeading.Colored(theme.SecondaryTextColor))}
 	var names []fyne.CanvasObject
 	for _, e := range part {
@@ -177,7 +177,7 @@ func expectedAttendees(v chair.ProjectorView, limit, slide int) []fyne.CanvasObj
 	if v.GuestCount > 0 {
 		names = append(names, widget.NewText(i18n.T("projector.guests", v.GuestCount), widget.StyleCardTitle.Colored(theme.SecondaryTextColor)))
 	}
-	return append(out, widget.Column(3, append(names, voteslide.PageIndicator(from, len(part), len(v.ExpectedAttendees))...)...))
+	return append(out, widget.Column(3, append(names, votescreen.SlidePageIndicator(from, len(part), len(v.ExpectedAttendees))...)...))
 }
 
 // buildJoinInstructions returns the QR code, the server address and the key fingerprint to compare.

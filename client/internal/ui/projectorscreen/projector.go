@@ -22,7 +22,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/votescreen/voteslide"
+	"phonghop/client/internal/ui/votescreen"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
@@ -258,7 +258,7 @@ func (p *Page) drawCurrentItem() fyne.CanvasObject {
 	switch v := p.projectorView; {
 	case v.Vote != nil && v.Mode != meeting.ProjectorPage:
 		top := widget.WithPadding(28, 10, widget.NewText(v.Title, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
-		return widget.NewTopMiddleBottomLayout(top, voteslide.New(*v.Vote, p.slideIndex(), p.voteTime), p.footer())
+		return widget.NewTopMiddleBottomLayout(top, votescreen.NewSlide(*v.Vote, p.slideIndex(), p.voteTime), p.footer())
 	case v.Page == 0 && len(v.Questions) > 0:
 		return p.questionsCard()
 	case v.Page == 0:

@@ -15,7 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/votescreen/voteslide"
+	"phonghop/client/internal/ui/votescreen"
 )
 
 // maxSeatNames is how many names are listed beside the seating plan at once.
@@ -48,7 +48,7 @@ func (p *Page) seatingPlan() fyne.CanvasObject {
 
 // seatNames lists seat numbers and names in two columns. A long list is split into parts, and slide selects the part.
 func seatNames(seats []chart.Seat, slide, sizeIndex int) fyne.CanvasObject {
-	part, from := voteslide.Paginate(seats, maxSeatNames, slide)
+	part, from := votescreen.PaginateSlide(seats, maxSeatNames, slide)
 	var columns [2][]fyne.CanvasObject
 	for i, s := range part {
 		style := widget.Style{Size: []fyne.ThemeSizeName{theme.SecondaryTextSize, theme.SmallTextSize}[sizeIndex], Bold: true}
@@ -60,7 +60,7 @@ func seatNames(seats []chart.Seat, slide, sizeIndex int) fyne.CanvasObject {
 			widget.NewText(strconv.Itoa(s.Number)+". "+s.Name, style)))
 	}
 	list := pane.EqualHalves(widget.Column(2, columns[0]...), widget.Column(2, columns[1]...))
-	return widget.Column(4, append([]fyne.CanvasObject{list}, voteslide.PageIndicator(from, len(part), len(seats))...)...)
+	return widget.Column(4, append([]fyne.CanvasObject{list}, votescreen.SlidePageIndicator(from, len(part), len(seats))...)...)
 }
 
 // seatNamesWidth is the width at 100 % scale in which two columns of ordinary names do not wrap.

@@ -20,7 +20,6 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen/ballotsheet"
-	"phonghop/client/internal/ui/votescreen/namelist"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
@@ -79,8 +78,8 @@ type Ballot struct {
 	drafts                          ballotDrafts
 	storedOpinionDraft              string // draft of the shown opinion as stored on the device
 	reminderCount                   int
-	voterList                       *namelist.List // voters in the shown result
-	opinionFormSaved                bool           // the user's opinion form was saved
+	voterList                       *nameList // voters in the shown result
+	opinionFormSaved                bool      // the user's opinion form was saved
 
 	lastDrawnModel any
 	timeLeftChip   *widget.Chip
@@ -93,7 +92,7 @@ type Ballot struct {
 // NewBallot creates the overlay for a canvas. It stays empty until Refresh finds a vote.
 func NewBallot(c fyne.Canvas, actions BallotActions, store pane.DraftStore) *Ballot {
 	b := &Ballot{actions: actions, draftStore: store, statesOfDismissedVotes: map[agenda.VoteRef]meeting.VoteState{}, reminderCountsOfSnoozedOpinions: map[agenda.VoteRef]int{},
-		drafts: ballotDrafts{}, lifecycle: pane.NewLifecycle(), voterList: namelist.New(8)}
+		drafts: ballotDrafts{}, lifecycle: pane.NewLifecycle(), voterList: newNameList(8)}
 	b.overlay = newOverlay(c, b.back)
 	return b
 }

@@ -16,7 +16,6 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen/ballotsheet"
-	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -189,7 +188,7 @@ func (b *Ballot) appearanceOf(c votes.Choice) ballotbutton.Appearance {
 	if b.view.Mode == poll.Secret {
 		return ballotbutton.AppearanceSecret
 	}
-	return resultview.Appearance(c.Side)
+	return appearanceOf(c.Side)
 }
 
 func (b *Ballot) buildChoicePage() ballotsheet.Page {
@@ -472,7 +471,7 @@ func (b *Ballot) resultPage() ballotsheet.Page {
 	if v.BallotState == votes.BallotLate || v.BallotState == votes.BallotRefused {
 		objects = append(objects, widget.NewBanner(widget.BannerError, ballotOutcome(v.BallotState), "", nil))
 	}
-	objects = append(objects, resultview.Build(*v.Result, false, false)...)
+	objects = append(objects, buildResult(*v.Result, false, false)...)
 	objects = append(objects, buildBallotListByVoter(b.voterList, *v.Result, nil)...)
 	objects = append(objects, b.buildDownloadOwnOpinionButton()...)
 	switch v.BallotListCheck {

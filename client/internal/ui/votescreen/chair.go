@@ -20,8 +20,6 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/votescreen/namelist"
-	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
@@ -64,7 +62,7 @@ type ChairPanel struct {
 	successMessageTranslationKey string // i18n key of the last success message
 	isAtDesk                     bool   // it belongs to a SecretaryPanel
 	// These are the name lists of the vote page: ballots cast, eligible voters, and voters who have not voted yet.
-	voterList, eligibleList, notVotedList *namelist.List
+	voterList, eligibleList, notVotedList *nameList
 	// cachedNextStepButton and timeLeftChip are reused when the vote page is rebuilt.
 	cachedNextStepButton *widget.Button
 	timeLeftChip         *widget.Chip
@@ -75,7 +73,7 @@ type ChairPanel struct {
 // NewChairPanel creates the panel for the meeting with the given ID. save may be nil.
 func NewChairPanel(actions ChairActions, commands device.Submitter, drafts pane.DraftStore, meetingID string, save FileSaver) *ChairPanel {
 	return &ChairPanel{actions: actions, commands: commands, draftStore: drafts, meetingID: meetingID, saveFile: save, lifecycle: pane.NewLifecycle(),
-		voterList: namelist.New(8), eligibleList: namelist.New(4), notVotedList: namelist.New(4)}
+		voterList: newNameList(8), eligibleList: newNameList(4), notVotedList: newNameList(4)}
 }
 
 // Attach sets the stack on which the panel opens its pages.
@@ -129,7 +127,7 @@ func voteSummary(vote votes.VoteRow) string {
 		parts = append(parts, translatePhrase(vote.Seats))
 	}
 	if vote.IsManual {
-		parts = append(parts, resultview.ManualMethodLabel(vote.Mode))
+		parts = append(parts, manualMethodLabel(vote.Mode))
 	}
 	switch {
 	case vote.Obstacle != "":
@@ -225,7 +223,7 @@ func (c *ChairPanel) OpenVotePage(vote agenda.VoteRef) {
 		c.cachedNextStepButton.WithHeight(widget.ButtonHeightExtraLarge)
 	}
 	c.timeLeftChip = newTimeLeftChip()
-	c.voterList, c.eligibleList, c.notVotedList = namelist.New(8), namelist.New(4), namelist.New(4)
+	c.voterList, c.eligibleList, c.notVotedList = newNameList(8), newNameList(4), newNameList(4)
 	c.voterList.AllowsTable, c.eligibleList.AllowsTable, c.notVotedList.AllowsTable = c.isAtDesk, c.isAtDesk, c.isAtDesk
 	if refresh() {
 		c.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
@@ -237,7 +235,7 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow, isOffline bool) fyne.Canv
 	for _, chip := range buildVoteStatusChips(vote) {
 		chips = append(chips, chip)
 	}
-	chips = append(chips, resultview.ModeChip(vote.Mode))
+	chips = append(chips, modeChip(vote.Mode))
 	if isOffline { // the page covers the banner of the screen below it
 		chips = append(chips, widget.NewChip(i18n.T("state.offline_short"), widget.ChipOffline))
 	}
@@ -322,7 +320,7 @@ func (c *ChairPanel) buildSectionForVoteState(vote votes.VoteRow) []fyne.CanvasO
 	if !vote.ResultIsPublic {
 		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T("vote.chair.only_you"), "", nil))
 	}
-	return append(out, resultview.Build(*vote.Result, false, false)...)
+	return append(out, buildResult(*vote.Result, false, false)...)
 }
 
 // buildTurnout shows how many have voted, but never their choices.
@@ -350,13 +348,13 @@ func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObje
 	if vote.CanVoteOnBehalf {
 		out = append(out, widget.NewText(i18n.T("vote.for.tap"), widget.StyleSecondary))
 	}
-	rows := make([]namelist.Row, len(vote.NotYetVoted))
+	rows := make([]nameRow, len(vote.NotYetVoted))
 	for i, e := range vote.NotYetVoted {
 		var voteFor func()
 		if vote.CanVoteOnBehalf {
 			voteFor = func() { c.openVoteOnBehalf(vote, e) }
 		}
-		rows[i] = namelist.Row{ID: string(e.ID), Name: e.Name, Cells: []table.Cell{{Text: e.Position}, connectionCell(e)}, OnPress: voteFor, Objects: func() []fyne.CanvasObject {
+		rows[i] = nameRow{ID: string(e.ID), Name: e.Name, Cells: []table.Cell{{Text: e.Position}, connectionCell(e)}, OnPress: voteFor, Objects: func() []fyne.CanvasObject {
 			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: e.Name, Subtitle: e.Position, Compact: true, ShowChevron: voteFor != nil}
 			if e.ConnectionKnown && !e.Connected {
 				data.Chips = []*widget.Chip{widget.NewChip(disconnectedLabel(e), widget.ChipOffline)}
@@ -372,7 +370,7 @@ func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObje
 			return table.Cell{Text: i18n.T("vote.desk.no_longer_awaited")}
 		})
 	}
-	return append(out, c.notVotedList.TableOrList(rows, namelist.PositionColumn(), table.Column{Width: 190}))
+	return append(out, c.notVotedList.TableOrList(rows, positionColumn(), table.Column{Width: 190}))
 }
 
 func (c *ChairPanel) extendVote(vote votes.VoteRow) {

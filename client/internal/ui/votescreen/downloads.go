@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/votescreen/namelist"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -61,13 +60,13 @@ func (c *ChairPanel) addDownloadButtons(vote votes.VoteRow, add func(enabled boo
 
 // buildBallotListByVoter lists the ballots of a non-secret vote by voter name. If downloadForm is not nil, a tap calls
 // it to download that person's opinion form.
-func buildBallotListByVoter(list *namelist.List, result votes.VoteResult, downloadForm func(votes.VoterWithChoice)) []fyne.CanvasObject {
+func buildBallotListByVoter(list *nameList, result votes.VoteResult, downloadForm func(votes.VoterWithChoice)) []fyne.CanvasObject {
 	if len(result.NamedBallots) == 0 {
 		return nil
 	}
-	rows := make([]namelist.Row, len(result.NamedBallots))
+	rows := make([]nameRow, len(result.NamedBallots))
 	for i, v := range result.NamedBallots {
-		rows[i] = namelist.Row{ID: string(v.ID), Name: v.Name, Cells: []table.Cell{{Text: i18n.Join("\n", choiceText(v), v.Remark)}},
+		rows[i] = nameRow{ID: string(v.ID), Name: v.Name, Cells: []table.Cell{{Text: i18n.Join("\n", choiceText(v), v.Remark)}},
 			Objects: func() []fyne.CanvasObject { return buildVoterBallotRow(v, downloadForm) }}
 		if downloadForm != nil {
 			rows[i].OnPress = func() { downloadForm(v) }

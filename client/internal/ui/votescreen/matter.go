@@ -16,8 +16,6 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/votescreen/namelist"
-	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/text"
@@ -115,7 +113,7 @@ func matterSection(vote votes.VoteRow) (out []fyne.CanvasObject) {
 		facts = append(facts, i18n.T("vote.kind."+string(vote.Kind)))
 	}
 	if vote.IsManual {
-		facts = append(facts, resultview.ManualMethodLabel(vote.Mode))
+		facts = append(facts, manualMethodLabel(vote.Mode))
 	}
 	if vote.TextTitle != "" {
 		facts = append(facts, vote.TextTitle+", "+i18n.T("vote.of_version", vote.TextVersion))
@@ -209,9 +207,9 @@ func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
 		})
 	}
 	update()
-	rows := make([]namelist.Row, len(people))
+	rows := make([]nameRow, len(people))
 	for i, p := range people {
-		rows[i] = namelist.Row{Name: p.Name, Objects: func() []fyne.CanvasObject { return []fyne.CanvasObject{tellerCard(p, isChosen, update)} }}
+		rows[i] = nameRow{Name: p.Name, Objects: func() []fyne.CanvasObject { return []fyne.CanvasObject{tellerCard(p, isChosen, update)} }}
 	}
 	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, func() {
 		c.stack.Back()
@@ -219,7 +217,7 @@ func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
 	})
 	footer := widget.Column(theme.Gap, headField.Object(), widget.DialogButtons(save))
 	c.stack.Push(pane.Page{IsPanel: c.isAtDesk, Object: pane.FormLayout(i18n.T("vote.chair.tellers"), func() { c.stack.Back() }, footer,
-		widget.NewText(i18n.T("vote.chair.tellers_help"), widget.StyleSecondary), namelist.New(4).Object(rows))})
+		widget.NewText(i18n.T("vote.chair.tellers_help"), widget.StyleSecondary), newNameList(4).Object(rows))})
 }
 
 // tellerCard returns a card that toggles the person's entry in isChosen.

@@ -13,7 +13,6 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/votescreen/namelist"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -73,14 +72,14 @@ func (v *voteForm) deadlineSection() fyne.CanvasObject {
 }
 
 // buildOpinionRecipientList lists the people who are asked for a written opinion. They need not be present.
-func buildOpinionRecipientList(list *namelist.List, vote votes.VoteRow) []fyne.CanvasObject {
-	rows := make([]namelist.Row, len(vote.Electors))
+func buildOpinionRecipientList(list *nameList, vote votes.VoteRow) []fyne.CanvasObject {
+	rows := make([]nameRow, len(vote.Electors))
 	for i, e := range vote.Electors {
-		rows[i] = namelist.Row{ID: string(e.ID), Name: e.Name, Cells: []table.Cell{{Text: e.Position}}, Objects: func() []fyne.CanvasObject {
+		rows[i] = nameRow{ID: string(e.ID), Name: e.Name, Cells: []table.Cell{{Text: e.Position}}, Objects: func() []fyne.CanvasObject {
 			return []fyne.CanvasObject{widget.NewCard(widget.CardData{Title: e.Name, Subtitle: e.Position, Compact: true}, nil)}
 		}}
 	}
-	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.ahead.to", len(vote.Electors)), widget.StyleCardTitle), list.TableOrList(rows, namelist.PositionColumn())}
+	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.ahead.to", len(vote.Electors)), widget.StyleCardTitle), list.TableOrList(rows, positionColumn())}
 }
 
 // buildOpinionDeadlineText shows the deadline of a written opinion. It returns nil for other votes or without a
@@ -103,7 +102,7 @@ func (b *Ballot) Open(vote agenda.VoteRef) {
 	}
 	b.isShown, b.minimized, b.lastErr = true, false, nil
 	b.resumeDraft(v)
-	b.opinionFormSaved, b.voterList = false, namelist.New(8)
+	b.opinionFormSaved, b.voterList = false, newNameList(8)
 	if !v.MayVote {
 		b.step = stepBallotSent
 	}

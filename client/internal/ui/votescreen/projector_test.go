@@ -10,7 +10,6 @@ import (
 
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/votescreen/voteslide"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -21,7 +20,7 @@ func wordsOnProjector(t *testing.T, v votes.VoteOnProjector, slideCount int) map
 	uitest.App(lightTheme)
 	seen := map[string]bool{}
 	for turn := range slideCount {
-		w := test.NewTempWindow(t, voteslide.New(v, turn, nil))
+		w := test.NewTempWindow(t, NewSlide(v, turn, nil))
 		w.SetPadded(false)
 		w.Resize(fyne.NewSize(1138, 560))
 		for _, x := range uitest.VisibleElements(w.Canvas()) {

@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen/ballotsheet"
-	"phonghop/client/internal/ui/votescreen/namelist"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 )
@@ -38,13 +37,13 @@ func (c *ChairPanel) buildVoterConnectionList(vote votes.VoteRow) []fyne.CanvasO
 		}
 		out = append(out, widget.NewText(i18n.T(helpKey), widget.StyleSecondary))
 	}
-	rows := make([]namelist.Row, len(vote.Electors))
+	rows := make([]nameRow, len(vote.Electors))
 	for i, e := range vote.Electors {
-		rows[i] = namelist.Row{ID: string(e.ID), Name: e.Name, Cells: voterCells(e, c.presenceToggle(vote, e)), Objects: func() []fyne.CanvasObject {
+		rows[i] = nameRow{ID: string(e.ID), Name: e.Name, Cells: voterCells(e, c.presenceToggle(vote, e)), Objects: func() []fyne.CanvasObject {
 			return []fyne.CanvasObject{widget.NewCard(c.voterCardData(e), c.presenceToggle(vote, e))}
 		}}
 	}
-	out = append(out, c.eligibleList.TableOrList(rows, namelist.PositionColumn(), table.Column{Width: 100}, table.Column{Width: 140}))
+	out = append(out, c.eligibleList.TableOrList(rows, positionColumn(), table.Column{Width: 100}, table.Column{Width: 140}))
 	if len(vote.StandIns) > 0 {
 		out = append(out, buildNonVotingSubstitutesText(vote.StandIns))
 	}

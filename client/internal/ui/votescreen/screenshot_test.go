@@ -15,7 +15,6 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/votescreen/voteslide"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -141,7 +140,7 @@ func TestProjectorScreenshots(t *testing.T) {
 			i18n.SetLanguage(p.language)
 			defer i18n.SetLanguage(i18n.Vietnamese)
 			uitest.App(theme.Options{Mode: theme.Light, Scale: p.scale})
-			w := test.NewTempWindow(t, voteslide.New(p.view, 0, widget.NewText("1:25", widget.StyleLargeNumber)))
+			w := test.NewTempWindow(t, NewSlide(p.view, 0, widget.NewText("1:25", widget.StyleLargeNumber)))
 			w.SetPadded(false)
 			w.Resize(p.size)
 			uitest.AssertSnapshot(t, p.name, w.Canvas(), nil)

@@ -7,7 +7,6 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -86,7 +85,7 @@ func figuresText(r votes.VoteResult) string {
 	for _, o := range r.OptionResults {
 		lines = append(lines, i18n.Join(": ", translatePhrase(o.Label), strconv.Itoa(o.VoteCount)))
 	}
-	lines = append(lines, resultview.UncountedBallots(r)...)
+	lines = append(lines, uncountedBallots(r)...)
 	return i18n.Join("\n", lines...)
 }
 

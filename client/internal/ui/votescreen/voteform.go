@@ -19,7 +19,6 @@ import (
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -237,7 +236,7 @@ func (v *voteForm) setMode(mode poll.Mode) {
 
 // methodSection chooses between the devices and a manual count.
 func (v *voteForm) methodSection() fyne.CanvasObject {
-	labels := []string{i18n.T("vote.method.devices"), resultview.ManualMethodLabel(v.form.Mode)}
+	labels := []string{i18n.T("vote.method.devices"), manualMethodLabel(v.form.Mode)}
 	chosen := 0
 	if v.form.IsManual {
 		chosen = 1

@@ -14,9 +14,6 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen/ballotsheet"
-	"phonghop/client/internal/ui/votescreen/namelist"
-	"phonghop/client/internal/ui/votescreen/resultview"
-	"phonghop/client/internal/ui/votescreen/tallyform"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -43,7 +40,7 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 			leave() // errors are shown on the vote's page
 			c.showCommandResult(err)
 		}
-		answers = append(answers, ballotbutton.New(resultview.Appearance(choice.Side), translatePhrase(choice.Label), "", func() {
+		answers = append(answers, ballotbutton.New(appearanceOf(choice.Side), translatePhrase(choice.Label), "", func() {
 			if vote.Mode == poll.NamesShownLive && len(vote.NotYetVoted) > 1 {
 				send()
 				return
@@ -72,10 +69,10 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 }
 
 // enteredBallotRows lists the entered ballots, so that a secretary can check and correct them.
-func (c *ChairPanel) enteredBallotRows(vote votes.VoteRow) (rows []namelist.Row) {
+func (c *ChairPanel) enteredBallotRows(vote votes.VoteRow) (rows []nameRow) {
 	for _, e := range vote.EnteredBallots {
 		text, correct := i18n.Join(": ", i18n.T("vote.for.entered"), translatePhrase(e.Choice)), func() { c.openVoteOnBehalf(vote, e.VoterRow) }
-		rows = append(rows, namelist.Row{ID: string(e.ID), Name: e.Name, Cells: []table.Cell{{Text: e.Position}, {Text: text}}, OnPress: correct,
+		rows = append(rows, nameRow{ID: string(e.ID), Name: e.Name, Cells: []table.Cell{{Text: e.Position}, {Text: text}}, OnPress: correct,
 			Objects: func() []fyne.CanvasObject {
 				data := widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: e.Name, Subtitle: text, Compact: true, ShowChevron: true}
 				return []fyne.CanvasObject{widget.NewCard(data, correct)}
@@ -91,7 +88,7 @@ func (c *ChairPanel) OpenTallyForm(vote agenda.VoteRef) {
 		c.showCommandResult(device.NewError(meeting.BadState))
 		return
 	}
-	tallyform.Open(tallyform.Host{Stack: c.stack, IsPanel: c.isAtDesk, Commands: c.commands, Drafts: c.draftStore,
+	openTallyForm(tallyHost{Stack: c.stack, IsPanel: c.isAtDesk, Commands: c.commands, Drafts: c.draftStore,
 		DraftKey: "figures/" + opinionDraftStorageKey(vote) + view.PlanDigest, OnSaved: func() { c.showCommandResult(nil) }}, view)
 }
 

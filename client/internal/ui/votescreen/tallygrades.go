@@ -1,4 +1,4 @@
-package tallyform
+package votescreen
 
 import (
 	"fyne.io/fyne/v2"

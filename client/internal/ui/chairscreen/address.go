@@ -1,4 +1,4 @@
-package floorscreen
+package chairscreen
 
 import (
 	"phonghop/client/internal/core/device"
@@ -9,8 +9,8 @@ import (
 
 var honorificKeys = map[roster.Honorific]string{roster.Sir: "address.sir", roster.Madam: "address.madam", roster.Comrade: "address.comrade"}
 
-// AddressedName returns a person's name with the form of address, such as "đồng chí Lê Đức Thắng".
-func AddressedName(form meeting.FormOfAddress, p device.PersonRow) string {
+// addressedName returns a person's name with the form of address, such as "đồng chí Lê Đức Thắng".
+func addressedName(form meeting.FormOfAddress, p device.PersonRow) string {
 	switch form {
 	case meeting.SirMadam:
 		if p.Honorific == roster.NoHonorific {

@@ -1,5 +1,4 @@
-// Package voteslide shows a vote on the projector.
-package voteslide
+package votescreen
 
 import (
 	"slices"
@@ -15,31 +14,30 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
 
-// New shows a vote on the projector: first the question, then the time and turnout, and the result once it
+// NewSlide shows a vote on the projector: first the question, then the time and turnout, and the result once it
 // is announced. The content is as large as fits; what still overflows is paged as slideIndex increases. The caller
 // keeps the text of timeLeft current.
-func New(v votes.VoteOnProjector, slideIndex int, timeLeft *widget.Text) fyne.CanvasObject {
+func NewSlide(v votes.VoteOnProjector, slideIndex int, timeLeft *widget.Text) fyne.CanvasObject {
 	return pane.FitToProjector(slideIndex, projectorTextSizeCount, func(size int) fyne.CanvasObject {
 		return widget.WithPadding(40, 12, widget.Column(20-4*float32(size), projectorContent(v, size, slideIndex, timeLeft)...))
 	})
 }
 
-// Paginate splits items into pages of about equal length, at most maxPerPage each, and returns the page for slideIndex
+// PaginateSlide splits items into pages of about equal length, at most maxPerPage each, and returns the page for slideIndex
 // (wrapping around) and its start index.
-func Paginate[T any](items []T, maxPerPage, slideIndex int) (page []T, startIndex int) {
+func PaginateSlide[T any](items []T, maxPerPage, slideIndex int) (page []T, startIndex int) {
 	parts := max((len(items)+maxPerPage-1)/maxPerPage, 1)
 	n := slideIndex % parts
 	startIndex = n * len(items) / parts
 	return items[startIndex : (n+1)*len(items)/parts], startIndex
 }
 
-// PageIndicator returns a label for the visible range of a list, or nil if the whole list is shown.
-func PageIndicator(startIndex, shownCount, total int) []fyne.CanvasObject {
+// SlidePageIndicator returns a label for the visible range of a list, or nil if the whole list is shown.
+func SlidePageIndicator(startIndex, shownCount, total int) []fyne.CanvasObject {
 	if shownCount == total {
 		return nil
 	}
@@ -66,9 +64,9 @@ func projectorContent(v votes.VoteOnProjector, sizeIndex, slideIndex int, timeLe
 	case v.State != meeting.QuestionDisplayed:
 		title = i18n.T("vote.title")
 	}
-	chips := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading.Colored(theme.AccentColor)), resultview.ModeChip(v.Mode)}
+	chips := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading.Colored(theme.AccentColor)), modeChip(v.Mode)}
 	if v.IsManual {
-		chips = append(chips, widget.NewChip(resultview.ManualMethodLabel(v.Mode), widget.ChipNeutral))
+		chips = append(chips, widget.NewChip(manualMethodLabel(v.Mode), widget.ChipNeutral))
 	}
 	if v.EarlierRounds > 0 {
 		chips = append(chips, widget.NewChip(i18n.T("vote.round", v.EarlierRounds+1), widget.ChipNeutral))
@@ -115,22 +113,22 @@ func projectorResult(result votes.VoteResult, sizeIndex, slideIndex int) []fyne.
 			return b.VoteCount - a.VoteCount
 		})
 	}
-	part, from := Paginate(all, limit, slideIndex)
+	part, from := PaginateSlide(all, limit, slideIndex)
 	result.OptionResults = part
-	return append(PageIndicator(from, len(part), len(all)), resultview.Build(result, big, true)...)
+	return append(SlidePageIndicator(from, len(part), len(all)), buildResult(result, big, true)...)
 }
 
 // projectorBallotChoiceObjects shows the choices and the required majority.
 func projectorBallotChoiceObjects(v votes.VoteOnProjector, slideIndex int) []fyne.CanvasObject {
 	out := []fyne.CanvasObject{widget.NewText(v.Threshold.Render(i18n.T), widget.StyleHeading.Colored(theme.SecondaryTextColor))}
 	var lines []fyne.CanvasObject
-	part, from := Paginate(v.Choices, maxProjectorChoices, slideIndex)
+	part, from := PaginateSlide(v.Choices, maxProjectorChoices, slideIndex)
 	for _, c := range part {
-		tone := resultview.Appearance(c.Side)
+		tone := appearanceOf(c.Side)
 		strong, _ := tone.Colors()
 		lines = append(lines, widget.Row(10, -1, widget.NewIcon(tone.Icon(), strong, 30), widget.NewText(c.Label.Render(i18n.T), widget.StyleHeading.Colored(strong))))
 	}
-	out = append(out, PageIndicator(from, len(part), len(v.Choices))...)
+	out = append(out, SlidePageIndicator(from, len(part), len(v.Choices))...)
 	return append(out, widget.NewWrappingRow(28, lines...))
 }
 

@@ -1,5 +1,4 @@
-// Package resultview draws the result of a vote for the ballot, the consoles and the projector.
-package resultview
+package votescreen
 
 import (
 	"strconv"
@@ -28,9 +27,9 @@ func hasForAndAgainstOptions(result votes.VoteResult) bool {
 	return false
 }
 
-// Build shows a result: the counts as a bar or as lines, and the verdict with its rule. largeText
+// buildResult shows a result: the counts as a bar or as lines, and the verdict with its rule. largeText
 // selects large text, and onProjector selects a layout that saves height.
-func Build(result votes.VoteResult, largeText, onProjector bool) []fyne.CanvasObject {
+func buildResult(result votes.VoteResult, largeText, onProjector bool) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	switch {
 	case hasForAndAgainstOptions(result):
@@ -40,14 +39,14 @@ func Build(result votes.VoteResult, largeText, onProjector bool) []fyne.CanvasOb
 	default:
 		out = append(out, buildOptionCountLines(result, largeText)...)
 	}
-	if lines := UncountedBallots(result); len(lines) > 0 {
+	if lines := uncountedBallots(result); len(lines) > 0 {
 		out = append(out, widget.NewText(i18n.JoinWithDots(lines...), widget.StyleStrong))
 	}
 	return append(out, buildVoteOutcomePanel(result, largeText))
 }
 
-// UncountedBallots returns a line each for the blank and for the invalid ballots, if there are any.
-func UncountedBallots(result votes.VoteResult) (lines []string) {
+// uncountedBallots returns a line each for the blank and for the invalid ballots, if there are any.
+func uncountedBallots(result votes.VoteResult) (lines []string) {
 	if result.BlankCount > 0 {
 		lines = append(lines, i18n.T("vote.paper.blank")+": "+strconv.Itoa(result.BlankCount))
 	}
@@ -74,7 +73,7 @@ func buildApprovalResultBar(result votes.VoteResult, largeText bool) []fyne.Canv
 		legend = append(legend, widget.Row(6, -1, entry...))
 	}
 	for _, o := range result.OptionResults {
-		tone := Appearance(o.Side)
+		tone := appearanceOf(o.Side)
 		strong, _ := tone.Colors()
 		add(chart.ResultBarSegment{Count: o.VoteCount, Appearance: tone}, o.Label.Render(i18n.T), strong)
 	}
@@ -187,8 +186,8 @@ func buildVoteOutcomePanel(result votes.VoteResult, largeText bool) fyne.CanvasO
 	return widget.NewPanel(widget.Column(6, objects...)).WithColors(fill, color)
 }
 
-// Appearance returns the colour and icon of an answer.
-func Appearance(s poll.Side) ballotbutton.Appearance {
+// appearanceOf returns the colour and icon of an answer.
+func appearanceOf(s poll.Side) ballotbutton.Appearance {
 	switch s {
 	case poll.For:
 		return ballotbutton.AppearanceFor
@@ -200,8 +199,8 @@ func Appearance(s poll.Side) ballotbutton.Appearance {
 	return ballotbutton.AppearancePlain
 }
 
-// ModeChip says whether a vote is open or secret.
-func ModeChip(m poll.Mode) fyne.CanvasObject {
+// modeChip says whether a vote is open or secret.
+func modeChip(m poll.Mode) fyne.CanvasObject {
 	chip := widget.NewChip(i18n.T("vote.mode."+string(m)), widget.ChipNeutral)
 	if m == poll.Secret {
 		return chip.WithIcon(icons.Lock)
@@ -209,8 +208,8 @@ func ModeChip(m poll.Mode) fyne.CanvasObject {
 	return chip.WithIcon(icons.Users)
 }
 
-// ManualMethodLabel names the way in which a vote is held without devices.
-func ManualMethodLabel(mode poll.Mode) string {
+// manualMethodLabel names the way in which a vote is held without devices.
+func manualMethodLabel(mode poll.Mode) string {
 	if mode == poll.Secret {
 		return i18n.T("vote.method.paper")
 	}

@@ -1,5 +1,4 @@
-// Package namelist shows a long list of people with a search field: in pages for a finger, or as a table for a mouse.
-package namelist
+package votescreen
 
 import (
 	"slices"
@@ -21,9 +20,9 @@ import (
 // all pages.
 const namesPerPage = 50
 
-// Row is a person in a list. Objects builds the row's widgets. A table shows Cells after the name, and
+// nameRow is a person in a list. Objects builds the row's widgets. A table shows Cells after the name, and
 // calls OnPress, which may be nil.
-type Row struct {
+type nameRow struct {
 	ID      string // unique; only a table needs it
 	Name    string
 	Objects func() []fyne.CanvasObject
@@ -31,13 +30,13 @@ type Row struct {
 	OnPress func()
 }
 
-// List is a paged, searchable list of people. It keeps its position and query when the surrounding page is
+// nameList is a paged, searchable list of people. It keeps its position and query when the surrounding page is
 // rebuilt.
-type List struct {
+type nameList struct {
 	// AllowsTable is set where there is enough width for a table.
 	AllowsTable bool
 
-	rows               []Row
+	rows               []nameRow
 	searchField        *input.TextField
 	component          *pane.Component
 	gap                float32
@@ -46,11 +45,11 @@ type List struct {
 	table              *table.Table // nil until TableOrList needs it
 }
 
-// New creates a list with a gap between its rows, at 100 % scale.
-func New(gap float32) *List { return &List{gap: gap} }
+// newNameList creates a list with a gap between its rows, at 100 % scale.
+func newNameList(gap float32) *nameList { return &nameList{gap: gap} }
 
 // Object returns the list with the given rows. A short list has no search field or pager.
-func (l *List) Object(rows []Row) fyne.CanvasObject {
+func (l *nameList) Object(rows []nameRow) fyne.CanvasObject {
 	if len(rows) <= namesPerPage {
 		l.searchField, l.firstShownRowIndex = nil, 0
 		return widget.Column(l.gap, canvasObjectsOfRows(rows)...)
@@ -66,7 +65,7 @@ func (l *List) Object(rows []Row) fyne.CanvasObject {
 }
 
 // TableOrList is like Object, but with a mouse and AllowsTable it returns a table, which has the given columns after the name.
-func (l *List) TableOrList(rows []Row, columns ...table.Column) fyne.CanvasObject {
+func (l *nameList) TableOrList(rows []nameRow, columns ...table.Column) fyne.CanvasObject {
 	if !l.AllowsTable || !theme.HasMouseDensity() {
 		return l.Object(rows)
 	}
@@ -83,8 +82,8 @@ func (l *List) TableOrList(rows []Row, columns ...table.Column) fyne.CanvasObjec
 }
 
 // KeepRows returns rows in the order of the last table, so that none moves under the pointer. A person who is no longer in
-// rows stays, without an action and with gone as the last cell. New people are appended. Rows need at least one cell.
-func (l *List) KeepRows(rows []Row, gone func(id string) table.Cell) []Row {
+// rows stays, without an action and with gone as the last cell. newNameList people are appended. Rows need at least one cell.
+func (l *nameList) KeepRows(rows []nameRow, gone func(id string) table.Cell) []nameRow {
 	out, indexByID := slices.Clone(l.rows), map[string]int{}
 	for i, r := range l.rows {
 		r.OnPress, r.Cells = nil, append(slices.Clone(r.Cells[:len(r.Cells)-1]), gone(r.ID))
@@ -100,7 +99,7 @@ func (l *List) KeepRows(rows []Row, gone func(id string) table.Cell) []Row {
 	return out
 }
 
-func (l *List) fillTable() {
+func (l *nameList) fillTable() {
 	found := l.matchingRows()
 	rows := make([]table.Row, len(found))
 	for i, r := range found {
@@ -108,7 +107,7 @@ func (l *List) fillTable() {
 	}
 	l.table.SetRows(rows)
 	l.table.OnActivated = func(id string) {
-		if at := slices.IndexFunc(found, func(r Row) bool { return r.ID == id }); at >= 0 {
+		if at := slices.IndexFunc(found, func(r nameRow) bool { return r.ID == id }); at >= 0 {
 			render.CallIfSet(found[at].OnPress)
 		}
 	}
@@ -121,12 +120,12 @@ func refreshPageOf(list fyne.CanvasObject) {
 	}
 }
 
-// PositionColumn returns the column for positions.
-func PositionColumn() table.Column {
+// positionColumn returns the column for positions.
+func positionColumn() table.Column {
 	return table.Column{Title: i18n.T("desk.column_position"), Width: 130, Stretch: 2}
 }
 
-func canvasObjectsOfRows(rows []Row) (out []fyne.CanvasObject) {
+func canvasObjectsOfRows(rows []nameRow) (out []fyne.CanvasObject) {
 	for _, r := range rows {
 		out = append(out, r.Objects()...)
 	}
@@ -134,12 +133,12 @@ func canvasObjectsOfRows(rows []Row) (out []fyne.CanvasObject) {
 }
 
 // matchingRows returns the rows that match the query.
-func (l *List) matchingRows() []Row {
-	return text.FilterByName(l.rows, l.searchField.Text(), func(r Row) string { return r.Name })
+func (l *nameList) matchingRows() []nameRow {
+	return text.FilterByName(l.rows, l.searchField.Text(), func(r nameRow) string { return r.Name })
 }
 
 // show builds the current page.
-func (l *List) show() {
+func (l *nameList) show() {
 	found := l.matchingRows()
 	if l.firstShownRowIndex >= len(found) {
 		l.firstShownRowIndex = 0
@@ -160,7 +159,7 @@ func (l *List) show() {
 }
 
 // buildPaginationButtons returns the page indicator and the previous and next buttons.
-func (l *List) buildPaginationButtons(endIndex, total int) fyne.CanvasObject {
+func (l *nameList) buildPaginationButtons(endIndex, total int) fyne.CanvasObject {
 	turn := func(from int) func() { return func() { l.firstShownRowIndex = from; l.show() } }
 	before := widget.NewButton(i18n.T("list.before"), widget.ButtonTinted, turn(max(0, l.firstShownRowIndex-namesPerPage))).
 		WithIcon(icons.ChevronLeft).Repeating()

@@ -1,7 +1,4 @@
-// Package waitingbar shows the chair what waits for them: requests to speak and to present, questions, draft
-// conclusions, guests, announcements and the progress of a vote.
-// Entries builds the list, and Bar shows it in one touch target's height at any width.
-package waitingbar
+package chairscreen
 
 import (
 	"fmt"
@@ -17,12 +14,12 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Kind is the subject of an Entry.
-type Kind int
+// WaitingKind is the subject of an WaitingEntry.
+type WaitingKind int
 
 // Kinds of entry, in display order.
 const (
-	RequestsToSpeak Kind = iota
+	RequestsToSpeak WaitingKind = iota
 	Questions
 	PresenterRequests
 	DraftConclusions
@@ -40,24 +37,24 @@ const (
 	countsOnly
 )
 
-// Entry summarises the pending requests of one kind, such as raised hands.
-type Entry struct {
-	Kind   Kind
+// WaitingEntry summarises the pending requests of one kind, such as raised hands.
+type WaitingEntry struct {
+	Kind   WaitingKind
 	icon   icons.Name
 	labels [countsOnly + 1]string
 }
 
 // Label returns the entry's name and count.
-func (e Entry) Label() string { return e.labels[withWords] }
+func (e WaitingEntry) Label() string { return e.labels[withWords] }
 
-// Entries lists what waits, given the number of unread announcements. It returns nil unless the user runs a sitting.
-func Entries(w agenda.WaitingForChair, announcements int) (out []Entry) {
+// WaitingEntries lists what waits, given the number of unread announcements. It returns nil unless the user runs a sitting.
+func WaitingEntries(w agenda.WaitingForChair, announcements int) (out []WaitingEntry) {
 	if w.Meeting == "" {
 		return nil
 	}
-	add := func(kind Kind, icon icons.Name, key, count string) {
+	add := func(kind WaitingKind, icon icons.Name, key, count string) {
 		if count != "0" {
-			out = append(out, Entry{kind, icon, [...]string{i18n.T(key, count), i18n.T(key, count), count}})
+			out = append(out, WaitingEntry{kind, icon, [...]string{i18n.T(key, count), i18n.T(key, count), count}})
 		}
 	}
 	add(RequestsToSpeak, icons.Hand, "waiting.hands", strconv.Itoa(w.RequestsToSpeak))
@@ -93,26 +90,26 @@ var labelStyles = [...]widget.Style{
 	countsOnly: {Size: theme.SmallTextSize, Color: theme.NoticeColor},
 }
 
-// Bar shows entries in one or two lines. It uses the most detailed labels that fit its width.
-type Bar struct {
+// WaitingBar shows entries in one or two lines. It uses the most detailed labels that fit its width.
+type WaitingBar struct {
 	widget.Pressable
-	entries []Entry
+	entries []WaitingEntry
 	summary *widget.Banner
 }
 
-// New creates a bar, or returns nil if there are no entries.
-func New(entries []Entry, onTap func()) fyne.CanvasObject {
+// NewWaitingBar creates a bar, or returns nil if there are no entries.
+func NewWaitingBar(entries []WaitingEntry, onTap func()) fyne.CanvasObject {
 	if len(entries) == 0 {
 		return nil
 	}
-	b := &Bar{entries: entries}
+	b := &WaitingBar{entries: entries}
 	b.OnPress = onTap
 	b.ExtendBaseWidget(b)
 	return b
 }
 
 // Summary implements widget.Notice.
-func (b *Bar) Summary() *widget.Banner {
+func (b *WaitingBar) Summary() *widget.Banner {
 	if b.summary != nil {
 		return b.summary
 	}
@@ -121,7 +118,7 @@ func (b *Bar) Summary() *widget.Banner {
 		labels = append(labels, e.Label())
 	}
 	b.summary = widget.NewBanner(widget.BannerNotice, i18n.JoinWithDots(labels...), i18n.T("common.open"), b.OnPress)
-	b.summary.Compact = New(b.entries, b.OnPress)
+	b.summary.Compact = NewWaitingBar(b.entries, b.OnPress)
 	return b.summary
 }
 
@@ -132,7 +129,7 @@ type cell struct {
 }
 
 // arrange distributes the entries over lines, with the same number in each, and returns the width that they need.
-func (b *Bar) arrange(d detail, lines int) (cells []cell, width float32) {
+func (b *WaitingBar) arrange(d detail, lines int) (cells []cell, width float32) {
 	gap := theme.Scaled(entryGap)
 	if d == countsOnly {
 		gap = theme.Scaled(tightGap)
@@ -149,7 +146,7 @@ func (b *Bar) arrange(d detail, lines int) (cells []cell, width float32) {
 }
 
 // fit returns the most detailed arrangement that fits a width, or else the narrowest.
-func (b *Bar) fit(width float32) (d detail, cells []cell) {
+func (b *WaitingBar) fit(width float32) (d detail, cells []cell) {
 	for d = withNames; d <= countsOnly; d++ {
 		for lines := 1; lines <= 2; lines++ {
 			var needed float32
@@ -162,13 +159,13 @@ func (b *Bar) fit(width float32) (d detail, cells []cell) {
 }
 
 // lineTop returns the top edge of a line. The lines are centred vertically.
-func (b *Bar) lineTop(cells []cell, line int) float32 {
+func (b *WaitingBar) lineTop(cells []cell, line int) float32 {
 	lines := cells[len(cells)-1].line + 1
 	return b.Size().Height/2 + theme.Scaled(lineHeight)*(float32(line)-float32(lines)/2)
 }
 
 // CreateRenderer implements fyne.Widget.
-func (b *Bar) CreateRenderer() fyne.WidgetRenderer {
+func (b *WaitingBar) CreateRenderer() fyne.WidgetRenderer {
 	background, ring := render.NewRect(), render.NewRect()
 	objects := []fyne.CanvasObject{ring, background}
 	var marks []*widget.Icon

@@ -1,4 +1,4 @@
-package floorscreen
+package chairscreen
 
 import (
 	"slices"
@@ -16,8 +16,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// QuestionActions is the part of the speaker service that the list of questions uses.
-type QuestionActions interface {
+// questionActions is the part of the speaker service that the list of questions uses.
+type questionActions interface {
 	Questions(meetingID string) speakers.QuestionsView
 	StartAnsweringQuestion(meetingID string, q floor.QuestionID) error
 }
@@ -41,7 +41,7 @@ func questionOrigin(q speakers.QuestionRow) string {
 
 // QuestionBeingAnswered returns who asks whom, and the text of the question. Both are "" if nobody is answering one.
 // Several questions are joined, each after the name of the person who asked it.
-func (c *Section) QuestionBeingAnswered() (origin, text string) {
+func (c *floorSection) QuestionBeingAnswered() (origin, text string) {
 	var askers, texts []string
 	for _, q := range c.questionsView.Rows {
 		if !q.BeingAnswered {
@@ -59,7 +59,7 @@ func (c *Section) QuestionBeingAnswered() (origin, text string) {
 }
 
 // buildQuestions lists the unanswered questions.
-func (c *Section) buildQuestions() fyne.CanvasObject {
+func (c *floorSection) buildQuestions() fyne.CanvasObject {
 	if len(c.questionsView.Rows) == 0 || !c.view.CanGiveFloor {
 		return nil
 	}
@@ -75,7 +75,7 @@ func (c *Section) buildQuestions() fyne.CanvasObject {
 }
 
 // openQuestion opens a page with the full question and its actions.
-func (c *Section) openQuestion(id floor.QuestionID) {
+func (c *floorSection) openQuestion(id floor.QuestionID) {
 	find := func() (speakers.QuestionRow, bool) {
 		at := slices.IndexFunc(c.questionsView.Rows, func(q speakers.QuestionRow) bool { return q.ID == id })
 		if at < 0 {
@@ -90,7 +90,7 @@ func (c *Section) openQuestion(id floor.QuestionID) {
 		if q.BeingAnswered {
 			settle = widget.ButtonFilled
 		} else if q.CanStartAnswer {
-			objects = append(objects, widget.NewButton(i18n.T("question.call", AddressedName(q.FormOfAddress, q.Addressee)), widget.ButtonFilled, func() { c.closePagesAndShowResult(c.service.StartAnsweringQuestion(c.meetingID, id)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand))
+			objects = append(objects, widget.NewButton(i18n.T("question.call", addressedName(q.FormOfAddress, q.Addressee)), widget.ButtonFilled, func() { c.closePagesAndShowResult(c.service.StartAnsweringQuestion(c.meetingID, id)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand))
 		}
 		if q.OtherItem == "" {
 			objects = append(objects, widget.NewButton(i18n.T("question.settle"), settle, func() {

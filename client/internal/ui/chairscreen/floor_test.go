@@ -1,4 +1,4 @@
-package floorscreen
+package chairscreen
 
 import (
 	"fmt"
@@ -118,10 +118,10 @@ func emptyQueueView() speakers.SpeakerQueueView {
 	return speakers.SpeakerQueueView{Item: "i2", CanGiveFloor: true, CanAddSpeakers: true}
 }
 
-func showSection(t *testing.T, r *fakeSpeakerActions, o theme.Options, size fyne.Size) (*Section, fyne.Canvas) {
+func showSection(t *testing.T, r *fakeSpeakerActions, o theme.Options, size fyne.Size) (*floorSection, fyne.Canvas) {
 	t.Helper()
 	uitest.App(o)
-	c := NewSection(r, r, "m", func(error) {})
+	c := newFloorSection(r, r, "m", func(error) {})
 	stack := pane.NewStack(widget.NewScroll(widget.WithPadding(16, 16, widget.Column(16, c.Object(), c.QuestionsObject()))))
 	c.Attach(stack)
 	c.Refresh()
@@ -132,7 +132,7 @@ func showSection(t *testing.T, r *fakeSpeakerActions, o theme.Options, size fyne
 }
 
 // The golden images in testdata have been reviewed by a person.
-func TestScreenshots(t *testing.T) {
+func TestFloorScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	column, tablet := fyne.NewSize(360, 800), fyne.NewSize(1280, 800)
 	light := theme.Options{Mode: theme.Light}
@@ -142,17 +142,17 @@ func TestScreenshots(t *testing.T) {
 		size     fyne.Size
 		language i18n.Language
 		options  theme.Options
-		then     func(*Section)
+		then     func(*floorSection)
 	}{
 		{"speaking", discussionView, column, i18n.Vietnamese, light, nil},
 		{"speaking-en-dark", discussionView, column, i18n.English, theme.Options{Mode: theme.Dark}, nil},
 		{"crowded", longQueueView, column, i18n.Vietnamese, light, nil},
 		{"quiet", emptyQueueView, column, i18n.Vietnamese, light, nil},
 		{"asked", viewWithOneQueuedSpeaker, column, i18n.Vietnamese, light, nil},
-		{"question", viewWithOneQueuedSpeaker, tablet, i18n.Vietnamese, light, func(c *Section) { c.openQuestion("q1") }},
-		{"one", discussionView, tablet, i18n.Vietnamese, light, func(c *Section) { c.OpenWaitingSpeaker("anh", floor.NewPoint) }},
-		{"enter", discussionView, tablet, i18n.Vietnamese, light, (*Section).openAddSpeakerPage},
-		{"options", discussionView, tablet, i18n.Vietnamese, light, (*Section).openQueueOptions},
+		{"question", viewWithOneQueuedSpeaker, tablet, i18n.Vietnamese, light, func(c *floorSection) { c.openQuestion("q1") }},
+		{"one", discussionView, tablet, i18n.Vietnamese, light, func(c *floorSection) { c.OpenWaitingSpeaker("anh", floor.NewPoint) }},
+		{"enter", discussionView, tablet, i18n.Vietnamese, light, (*floorSection).openAddSpeakerPage},
+		{"options", discussionView, tablet, i18n.Vietnamese, light, (*floorSection).openQueueOptions},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			r := &fakeSpeakerActions{view: p.view()}
@@ -189,8 +189,8 @@ func visibleButtons(o fyne.CanvasObject) (out []*widget.Button) {
 	return out
 }
 
-// pressButton waits until the button's double-tap protection has ended, and then taps the button.
-func pressButton(t *testing.T, c fyne.Canvas, label string) {
+// pressFloorButton waits until the button's double-tap protection has ended, and then taps the button.
+func pressFloorButton(t *testing.T, c fyne.Canvas, label string) {
 	t.Helper()
 	time.Sleep(2 * widget.DoubleTapGuardDelay) // advances synctest's fake clock
 	for _, b := range visibleButtons(c.Content()) {
@@ -206,9 +206,9 @@ func TestOneTapLetsNextPersonSpeak(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := &fakeSpeakerActions{view: discussionView()}
 		_, on := showSection(t, r, theme.Options{}, fyne.NewSize(1280, 1600))
-		pressButton(t, on, i18n.T("floor.invite", "đồng chí Nguyễn Quốc Bảo"))
-		pressButton(t, on, i18n.T("floor.extend", 2))
-		pressButton(t, on, i18n.T("floor.end"))
+		pressFloorButton(t, on, i18n.T("floor.invite", "đồng chí Nguyễn Quốc Bảo"))
+		pressFloorButton(t, on, i18n.T("floor.extend", 2))
+		pressFloorButton(t, on, i18n.T("floor.end"))
 		if want := []string{"give bao false", "extend 2m0s", "end ha"}; !slices.Equal(r.recordedCommands, want) {
 			t.Errorf("asked %q, want %q", r.recordedCommands, want)
 		}
@@ -238,11 +238,11 @@ func TestChairCallsQuestionAndMarksItAnswered(t *testing.T) {
 		r := &fakeSpeakerActions{view: viewWithOneQueuedSpeaker(), questions: pendingQuestionView()}
 		c, on := showSection(t, r, theme.Options{}, fyne.NewSize(1280, 1600))
 		c.openQuestion("q1")
-		pressButton(t, on, i18n.T("question.call", "đồng chí Lê Thu Hà"))
+		pressFloorButton(t, on, i18n.T("question.call", "đồng chí Lê Thu Hà"))
 		r.questions.Rows[0].BeingAnswered = true
 		c.Refresh()
 		c.openQuestion("q1")
-		pressButton(t, on, i18n.T("question.settle"))
+		pressFloorButton(t, on, i18n.T("question.settle"))
 		if want := devicetest.Calls("call q1", meeting.MarkQuestionAnswered{Item: "i2", Question: "q1"}); !slices.Equal(r.recordedCommands, want) {
 			t.Errorf("asked %q, want %q", r.recordedCommands, want)
 		}

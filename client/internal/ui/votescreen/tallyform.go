@@ -1,5 +1,4 @@
-// Package tallyform is the form for the counts of a show of hands or of paper ballots.
-package tallyform
+package votescreen
 
 import (
 	"slices"
@@ -21,8 +20,8 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// Host is what the form needs from the screen that opens it.
-type Host struct {
+// tallyHost is what the form needs from the screen that opens it.
+type tallyHost struct {
 	Stack    *pane.Stack
 	IsPanel  bool // see pane.Page
 	Commands device.Submitter
@@ -35,7 +34,7 @@ type Host struct {
 
 // form checks the counts against the attendance before sending them.
 type form struct {
-	host                   Host
+	host                   tallyHost
 	view                   votes.ManualTallyView
 	countFields            []*input.TextField
 	grades                 []gradeCountFields // replaces counts for the method Grade
@@ -54,8 +53,8 @@ type form struct {
 	draft                  *pane.Draft
 }
 
-// Open pushes the form on the host's stack. It must be called on the main goroutine.
-func Open(host Host, view votes.ManualTallyView) {
+// openTallyForm pushes the form on the host's stack. It must be called on the main goroutine.
+func openTallyForm(host tallyHost, view votes.ManualTallyView) {
 	f := &form{host: host, view: view, chairmanVoteComponent: pane.NewComponent(), errorBanner: pane.NewComponent(), optionChosenByChairman: -1, sumText: widget.NewText("", widget.StyleStrong)}
 	if view.CurrentTally != nil {
 		f.optionChosenByChairman = view.CurrentTally.Chairman

@@ -1,6 +1,4 @@
-// Package floorscreen implements the chair's view of the speaker queue: the current speaker, the people waiting, and
-// the written questions. The chair's console opens them from its side panel.
-package floorscreen
+package chairscreen
 
 import (
 	"time"
@@ -28,14 +26,14 @@ type SpeakerQueueService interface {
 	ExtendSpeakingTime(meetingID string, extra time.Duration) error
 	EndSpeech(meetingID string, person meeting.PersonID) error
 	SetSpeechTimeLimit(meetingID string, limit time.Duration)
-	QuestionActions
+	questionActions
 }
 
 // speechTimeExtension is the extra time that one tap gives the speaker.
 const speechTimeExtension = 2 * time.Minute
 
-// Section is the speaker queue section of the chair's console. All methods must be called on the main goroutine.
-type Section struct {
+// floorSection is the speaker queue section of the chair's console. All methods must be called on the main goroutine.
+type floorSection struct {
 	service       SpeakerQueueService
 	commands      device.Submitter
 	meetingID     string
@@ -50,28 +48,28 @@ type Section struct {
 	speakerTimerChip *widget.Chip
 }
 
-// NewSection creates the speaker queue section for a meeting. onResult receives the result of each command.
-func NewSection(actions SpeakerQueueService, commands device.Submitter, meetingID string, onResult func(error)) *Section {
-	return &Section{service: actions, commands: commands, meetingID: meetingID, onResult: onResult,
+// newFloorSection creates the speaker queue section for a meeting. onResult receives the result of each command.
+func newFloorSection(actions SpeakerQueueService, commands device.Submitter, meetingID string, onResult func(error)) *floorSection {
+	return &floorSection{service: actions, commands: commands, meetingID: meetingID, onResult: onResult,
 		component: pane.NewComponent(), questions: pane.NewComponent(), speakerTimerChip: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
 }
 
-func (c *Section) submit(cmd meeting.Command) error { return c.commands.Submit(c.meetingID, cmd) }
+func (c *floorSection) submit(cmd meeting.Command) error { return c.commands.Submit(c.meetingID, cmd) }
 
 // Attach sets the stack on which the section opens its pages.
-func (c *Section) Attach(stack *pane.Stack) { c.pageStack = stack }
+func (c *floorSection) Attach(stack *pane.Stack) { c.pageStack = stack }
 
 // Object returns the content to place in the console.
-func (c *Section) Object() fyne.CanvasObject { return c.component.Object() }
+func (c *floorSection) Object() fyne.CanvasObject { return c.component.Object() }
 
 // QuestionsObject returns the list of unanswered questions, which the console places separately.
-func (c *Section) QuestionsObject() fyne.CanvasObject { return c.questions.Object() }
+func (c *floorSection) QuestionsObject() fyne.CanvasObject { return c.questions.Object() }
 
 // View returns the queue as of the last Refresh.
-func (c *Section) View() speakers.SpeakerQueueView { return c.view }
+func (c *floorSection) View() speakers.SpeakerQueueView { return c.view }
 
 // Refresh updates the section from the controller and reports whether anything was rebuilt.
-func (c *Section) Refresh() bool {
+func (c *floorSection) Refresh() bool {
 	c.view, c.questionsView = c.service.Floor(c.meetingID), c.service.Questions(c.meetingID)
 	if c.view.Speaker.ID != "" {
 		display.FollowSpeech(c.speakerTimerChip, c.view.Speaker.SpeechClock)
@@ -80,19 +78,19 @@ func (c *Section) Refresh() bool {
 	return c.component.RebuildIfChanged([]any{c.view, c.speakerTimerChip.NaturalWidth()}, c.build) || changed
 }
 
-func (c *Section) showCommandResult(err error) {
+func (c *floorSection) showCommandResult(err error) {
 	c.onResult(err)
 	c.Refresh()
 	c.pageStack.Refresh()
 }
 
 // closePagesAndShowResult closes all pages and shows the result of a command in the section.
-func (c *Section) closePagesAndShowResult(err error) {
+func (c *floorSection) closePagesAndShowResult(err error) {
 	c.pageStack.Clear()
 	c.showCommandResult(err)
 }
 
-func (c *Section) build() fyne.CanvasObject {
+func (c *floorSection) build() fyne.CanvasObject {
 	v := c.view
 	if v.Item == "" || !v.CanAddSpeakers {
 		return nil
@@ -109,7 +107,7 @@ func (c *Section) build() fyne.CanvasObject {
 }
 
 // buildCurrentSpeaker shows the current speaker and their time.
-func (c *Section) buildCurrentSpeaker() []fyne.CanvasObject {
+func (c *floorSection) buildCurrentSpeaker() []fyne.CanvasObject {
 	s := c.view.Speaker
 	if s.ID == "" {
 		return nil
@@ -128,7 +126,7 @@ func (c *Section) buildCurrentSpeaker() []fyne.CanvasObject {
 }
 
 // buildQueue shows a button that lets the next person speak, followed by the speaker queue.
-func (c *Section) buildQueue() []fyne.CanvasObject {
+func (c *floorSection) buildQueue() []fyne.CanvasObject {
 	v := c.view
 	var out []fyne.CanvasObject
 	if v.QueueClosed {
@@ -138,7 +136,7 @@ func (c *Section) buildQueue() []fyne.CanvasObject {
 		return append(out, widget.NewText(i18n.T("floor.none"), widget.StyleSecondary))
 	}
 	if next := v.Queue[0]; v.CanGiveFloor && next.ID != v.Speaker.ID { // somebody raising a point of order may also be next
-		out = append(out, widget.NewButton(i18n.T("floor.invite", AddressedName(next.FormOfAddress, next.PersonRow)), widget.ButtonTinted, func() { c.showCommandResult(c.service.GiveFloor(c.meetingID, next.ID, false)) }).
+		out = append(out, widget.NewButton(i18n.T("floor.invite", addressedName(next.FormOfAddress, next.PersonRow)), widget.ButtonTinted, func() { c.showCommandResult(c.service.GiveFloor(c.meetingID, next.ID, false)) }).
 			WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand).WithDoubleTapGuard())
 	}
 	for i, w := range v.Queue {

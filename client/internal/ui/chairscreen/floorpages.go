@@ -1,4 +1,4 @@
-package floorscreen
+package chairscreen
 
 import (
 	"slices"
@@ -17,13 +17,13 @@ import (
 )
 
 // pushPage opens a page on top of the open pages. See pane.Stack.PushPageWithModel.
-func (c *Section) pushPage(model func() (any, bool), build func() fyne.CanvasObject) {
+func (c *floorSection) pushPage(model func() (any, bool), build func() fyne.CanvasObject) {
 	c.pageStack.PushPageWithModel(model, build)
 }
 
-func (c *Section) closeTopPage() { c.pageStack.Back() }
+func (c *floorSection) closeTopPage() { c.pageStack.Back() }
 
-func (c *Section) findInQueue(person meeting.PersonID, kind floor.Kind) (speakers.WaitingSpeaker, int) {
+func (c *floorSection) findInQueue(person meeting.PersonID, kind floor.Kind) (speakers.WaitingSpeaker, int) {
 	at := slices.IndexFunc(c.view.Queue, func(w speakers.WaitingSpeaker) bool { return w.ID == person && w.Kind == kind })
 	if at < 0 {
 		return speakers.WaitingSpeaker{}, at
@@ -32,7 +32,7 @@ func (c *Section) findInQueue(person meeting.PersonID, kind floor.Kind) (speaker
 }
 
 // OpenWaitingSpeaker opens the page with the actions for a waiting speaker.
-func (c *Section) OpenWaitingSpeaker(person meeting.PersonID, kind floor.Kind) {
+func (c *floorSection) OpenWaitingSpeaker(person meeting.PersonID, kind floor.Kind) {
 	c.pushPage(func() (any, bool) {
 		w, at := c.findInQueue(person, kind)
 		return []any{w, at, c.view.CanGiveFloor}, at >= 0
@@ -57,7 +57,7 @@ func (c *Section) OpenWaitingSpeaker(person meeting.PersonID, kind floor.Kind) {
 
 // openAddSpeakerPage opens a page on which the chair adds a person to the speaker queue, for example someone who
 // raised a hand.
-func (c *Section) openAddSpeakerPage() {
+func (c *floorSection) openAddSpeakerPage() {
 	c.pushPage(func() (any, bool) { return c.service.SpeakerCandidates(c.meetingID), c.view.Item != "" }, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.enter_help"), widget.StyleSecondary)}
 		for _, p := range c.service.SpeakerCandidates(c.meetingID) {
@@ -78,7 +78,7 @@ var (
 
 // openQueueOptions opens the page that sets the time limit, the queue order, and whether requests and questions are
 // accepted.
-func (c *Section) openQueueOptions() {
+func (c *floorSection) openQueueOptions() {
 	c.pushPage(func() (any, bool) {
 		return []any{c.view.SortOrder, c.view.TimeLimit, c.view.QueueClosed, c.view.ClockOnProjector, c.questionsView.Enabled}, c.view.CanGiveFloor
 	}, func() fyne.CanvasObject {
