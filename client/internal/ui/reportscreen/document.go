@@ -17,7 +17,6 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/officialtext"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -85,10 +84,10 @@ func (v *document) isUrgent() bool { return v.view.Step.NeedsAction() || v.view.
 
 // buildStepTexts returns the name and the instructions of the next step.
 func (v *document) buildStepTexts() (out []fyne.CanvasObject) {
-	if step := officialtext.Step(v.view.Row); step != "" && !v.view.Outdated {
+	if step := stepText(v.view.Row); step != "" && !v.view.Outdated {
 		out = append(out, widget.NewText(step, widget.StyleCardTitle))
 	}
-	help := officialtext.StepHelp(v.view)
+	help := stepHelpText(v.view)
 	if v.view.SignerRole != "" && !v.supports(officialdocs.ActionSign) {
 		help = i18n.Join(" ", i18n.T("issuing.help_sign_elsewhere"), help)
 	}
@@ -188,7 +187,7 @@ func (v *document) buildNotices() []fyne.CanvasObject {
 	if v.view.Outdated && v.view.Viewer.IsSecretary && v.failure != "" {
 		add(widget.BannerError, v.failure)
 	}
-	if warning := officialtext.ScanWarning(v.view); warning != "" {
+	if warning := scanWarning(v.view); warning != "" {
 		add(widget.BannerNotice, warning)
 	}
 	for _, vacancy := range v.vacancies {
@@ -242,7 +241,7 @@ func (v *document) buildRemarks() (out []fyne.CanvasObject) {
 		if key, isReason := remarkKeyByPurpose[r.Purpose]; isReason {
 			objects = append(objects, widget.NewText(i18n.T(key), widget.StyleStrong))
 		}
-		out = append(out, widget.NewPanel(widget.Column(6, append(objects, pane.Paragraphs(r.Text, widget.StyleBody), widget.NewText(officialtext.Milestone(r.Milestone), widget.StyleSecondary))...)))
+		out = append(out, widget.NewPanel(widget.Column(6, append(objects, pane.Paragraphs(r.Text, widget.StyleBody), widget.NewText(milestoneText(r.Milestone), widget.StyleSecondary))...)))
 	}
 	return titled("issuing.remarks", out)
 }
@@ -264,20 +263,20 @@ func (v *document) buildProgress() (out []fyne.CanvasObject) {
 		}
 		out = append(out, widget.Row(10, 1, widget.NewIcon(icon, color, 24), widget.Column(0, lines...)))
 	}
-	stage("issuing.stage_submit", !m.Submitted.At.IsZero(), officialtext.Milestone(m.Submitted))
-	stage("issuing.stage_approve", !m.Approved.At.IsZero(), officialtext.Milestone(m.Approved))
-	stage("issuing.stage_sign", len(m.MissingSignatures) == 0, officialtext.Signatures(m))
+	stage("issuing.stage_submit", !m.Submitted.At.IsZero(), milestoneText(m.Submitted))
+	stage("issuing.stage_approve", !m.Approved.At.IsZero(), milestoneText(m.Approved))
+	stage("issuing.stage_sign", len(m.MissingSignatures) == 0, signatureLines(m))
 	if m.Ref.Type.IsNumbered() {
-		stage("issuing.stage_number", m.Number != "", officialtext.Number(m.Row))
+		stage("issuing.stage_number", m.Number != "", numberText(m.Row))
 	}
-	stage("issuing.stage_issue", !m.Issued.At.IsZero(), i18n.Join("\n", officialtext.Milestone(m.Issued), issuingform.DeliveryText(m.Addressees)))
+	stage("issuing.stage_issue", !m.Issued.At.IsZero(), i18n.Join("\n", milestoneText(m.Issued), issuingform.DeliveryText(m.Addressees)))
 	return titled("issuing.progress", out)
 }
 
 func (v *document) buildOtherVersions() (out []fyne.CanvasObject) {
 	for _, row := range v.view.OtherVersions {
 		title := i18n.T("issuing.version", row.Version)
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: title, Subtitle: officialtext.Number(row), Chips: []*widget.Chip{officialtext.StateChip(row)}, ShowChevron: true}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: title, Subtitle: numberText(row), Chips: []*widget.Chip{stateChip(row)}, ShowChevron: true}
 		out = append(out, widget.NewCard(data, func() {
 			label, _ := display.OfficialState(row)
 			v.OpenReader(display.ReaderOptions{File: fileOf(row.Target, display.JoinWithDots(label, display.OfficialName(row)))})

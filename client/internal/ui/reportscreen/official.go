@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/officialtext"
 	"phonghop/client/internal/ui/shell"
 )
 
@@ -106,7 +105,7 @@ func (v *officialPage) buildFooter() fyne.CanvasObject {
 	}
 	details := widget.NewButton(label, widget.ButtonPlain, func() { v.showPDF(false) })
 	state, _ := display.OfficialState(v.view.Row)
-	rows := []fyne.CanvasObject{widget.Row(8, 0, widget.NewText(display.JoinWithDots(state, officialtext.Step(v.view.Row)), widget.StyleBody), details)}
+	rows := []fyne.CanvasObject{widget.Row(8, 0, widget.NewText(display.JoinWithDots(state, stepText(v.view.Row)), widget.StyleBody), details)}
 	if buttons := v.buildButtons(v.view.MainActions, v.view.Step.NeedsAction()); len(buttons) > 0 {
 		rows = append(rows, widget.NewWrappingRow(8, buttons...))
 	}
@@ -128,7 +127,7 @@ func (v *officialPage) buildDetails(withReadButton bool) []fyne.CanvasObject {
 }
 
 func (v *officialPage) buildNextStep(withReadButton bool) fyne.CanvasObject {
-	objects := append([]fyne.CanvasObject{widget.NewWrappingRow(8, officialtext.StateChip(v.view.Row))}, v.buildStepTexts()...)
+	objects := append([]fyne.CanvasObject{widget.NewWrappingRow(8, stateChip(v.view.Row))}, v.buildStepTexts()...)
 	urgent := v.isUrgent()
 	buttons := v.buildButtons(v.view.MainActions, urgent)
 	if withReadButton {

@@ -15,7 +15,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/officialtext"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/protocol"
@@ -168,7 +167,7 @@ func (v *document) startRequest(busyKey string) func(error) {
 	return func(err error) {
 		mainthread.DoAfterTap(func() {
 			if v.busyKey = ""; err != nil {
-				v.failure = officialtext.Failure(err)
+				v.failure = failureText(err)
 				v.scroll.ScrollToTop()
 			}
 			if err != nil && !v.isShown() {
@@ -273,9 +272,9 @@ func (v *document) confirmIssue(mail bool) {
 	if mail = mail && v.view.CanMail; mail {
 		label = i18n.T("issuing.issue_and_mail")
 	}
-	help, changed := i18n.JoinWithDots(v.Title(), officialtext.Number(v.view.Row)), v.view.ChangedSinceApproval
+	help, changed := i18n.JoinWithDots(v.Title(), numberText(v.view.Row)), v.view.ChangedSinceApproval
 	if v.view.HasScan {
-		help = i18n.Join("\n\n", help, i18n.Join(" ", officialtext.ScanWarning(v.view), i18n.T("issuing.issue_check_scan")))
+		help = i18n.Join("\n\n", help, i18n.Join(" ", scanWarning(v.view), i18n.T("issuing.issue_check_scan")))
 	}
 	if v.view.Number != "" && !v.view.HasScan { // the server cannot read what a clerk or another program has written
 		help = i18n.Join("\n\n", help, i18n.T("issuing.issue_check_number"))

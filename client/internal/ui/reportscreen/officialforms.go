@@ -18,7 +18,6 @@ import (
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/officialtext"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/ink"
@@ -96,7 +95,7 @@ func (v *stepForm) showResult(err error) {
 	case v.shell.TopView() != shell.View(v):
 		v.shell.ShowCommandResult(err)
 	case err != nil:
-		v.failure = officialtext.Failure(err)
+		v.failure = failureText(err)
 		v.shell.Update()
 	default:
 		v.shell.Pop()

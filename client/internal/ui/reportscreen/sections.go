@@ -11,7 +11,6 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/officialtext"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
@@ -19,8 +18,8 @@ import (
 
 // documentCard returns the card data of a document: its name, state and next step.
 func documentCard(r officialdocs.Row) widget.CardData {
-	return widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: display.OfficialName(r), Subtitle: officialtext.Step(r),
-		Chips: []*widget.Chip{officialtext.StateChip(r)}, ShowChevron: true}
+	return widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: display.OfficialName(r), Subtitle: stepText(r),
+		Chips: []*widget.Chip{stateChip(r)}, ShowChevron: true}
 }
 
 // MeetingSection lists, for the agenda screen, the documents that are on their way or issued. Of those that were never

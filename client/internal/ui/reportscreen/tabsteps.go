@@ -18,7 +18,6 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/officialtext"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 )
@@ -77,7 +76,7 @@ func (t *tab) NextStep() pane.Step {
 		if r.Ref.Item != "" {
 			kind = i18n.T("issuing.of_item_number", kind, r.ItemNumber)
 		}
-		return pane.Step{Missing: i18n.Join(": ", kind, officialtext.Step(r))}
+		return pane.Step{Missing: i18n.Join(": ", kind, stepText(r))}
 	}
 	return pane.Step{Label: i18n.T(stages[stageOf(r)].verbKey) + " " + strings.ToLower(kind), Run: func() {
 		t.requested = documentKey{t.meetingID, r.Ref}
@@ -290,12 +289,12 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 			func() { t.OpenConclusion(t.meetingID, items[0].ID) }))
 	}
 	objects = append(objects, t.buildTasksBanner()...)
-	help := officialtext.StepHelp(m)
+	help := stepHelpText(m)
 	if m.Step == official.StepNone && t.meeting.Phase == meeting.Draft {
 		help = i18n.T("issuing.help_after_publishing")
 	}
 	if m.State == official.Submitted && !m.Outdated {
-		help = i18n.JoinWithDots(officialtext.Step(m.Row), help)
+		help = i18n.JoinWithDots(stepText(m.Row), help)
 	}
 	if m.Settings.UseTemplate {
 		help = i18n.JoinWithDots(help, i18n.T("issuing.preview_is_standard"))

@@ -1,5 +1,4 @@
-// Package officialtext formats the state, the steps and the signatures of an official document in the user's language.
-package officialtext
+package reportscreen
 
 import (
 	"errors"
@@ -17,8 +16,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Failure returns the message of a failed step, with the place in the text that it is about.
-func Failure(err error) string {
+// failureText returns the message of a failed step, with the place in the text that it is about.
+func failureText(err error) string {
 	quoting := []string{protocol.CodeTextUnfinished, protocol.CodeTextNoSpace, protocol.CodeTextIssuer, protocol.CodeTextSigner,
 		protocol.CodeTextSignatureSpace, protocol.CodeTextNotAdopted}
 	if refused, ok := errors.AsType[*session.Error](err); ok && refused.Detail != "" && slices.Contains(quoting, refused.Code) {
@@ -27,8 +26,8 @@ func Failure(err error) string {
 	return i18n.ErrorMessage(err)
 }
 
-// StateChip returns the document's state, in the waiting colour if it needs the user.
-func StateChip(r officialdocs.Row) *widget.Chip {
+// stateChip returns the document's state, in the waiting colour if it needs the user.
+func stateChip(r officialdocs.Row) *widget.Chip {
 	label, kind := display.OfficialState(r)
 	if r.Step.NeedsAction() {
 		kind = widget.ChipWaiting
@@ -46,14 +45,14 @@ var stepKeys = map[official.Step]string{
 	official.StepIssue: "issuing.step_issue",
 }
 
-// Step returns one line with the user's next step, or with the number of an issued document. It may be empty.
-func Step(r officialdocs.Row) string {
+// stepText returns one line with the user's next step, or with the number of an issued document. It may be empty.
+func stepText(r officialdocs.Row) string {
 	if key, ok := stepKeys[r.Step]; ok {
 		return i18n.T(key)
 	}
 	switch {
 	case r.Step == official.StepComment:
-		return i18n.T("issuing.step_comment", Time(r.CommentsUntil))
+		return i18n.T("issuing.step_comment", timeText(r.CommentsUntil))
 	case r.State == official.Submitted:
 		return i18n.T("issuing.wait_approval")
 	case r.IsSigned:
@@ -63,7 +62,7 @@ func Step(r officialdocs.Row) string {
 	case r.State == official.Draft:
 		return i18n.T("issuing.wait_secretary")
 	}
-	return Number(r)
+	return numberText(r)
 }
 
 func signHelpKey(v officialdocs.View) string {
@@ -75,8 +74,8 @@ func signHelpKey(v officialdocs.View) string {
 	return "issuing.help_sign_chair"
 }
 
-// StepHelp explains the next step. It may be empty.
-func StepHelp(v officialdocs.View) string {
+// stepHelpText explains the next step. It may be empty.
+func stepHelpText(v officialdocs.View) string {
 	notStarted := v.Step == official.StepNone && v.State == ""
 	switch {
 	case notStarted && !v.Viewer.IsSecretary && v.Viewer.IsChair:
@@ -92,39 +91,39 @@ func StepHelp(v officialdocs.View) string {
 	case notStarted && v.Viewer.IsSecretary && v.Ref.Type != official.Invitation && !v.Ref.IsAdded():
 		return i18n.T("issuing.help_after_closing")
 	case v.Step != official.StepComment && !v.CommentsUntil.IsZero():
-		return i18n.T("issuing.help_comments", Time(v.CommentsUntil))
+		return i18n.T("issuing.help_comments", timeText(v.CommentsUntil))
 	}
 	return ""
 }
 
-// Time formats a local time with its date, such as "17:00 26/11/2026".
-func Time(t time.Time) string {
+// timeText formats a local time with its date, such as "17:00 26/11/2026".
+func timeText(t time.Time) string {
 	return datefmt.Time(t.Local()) + " " + datefmt.Date(t.Local())
 }
 
-// Number returns the document's number and date, or "" if it has no number.
-func Number(r officialdocs.Row) string {
+// numberText returns the document's number and date, or "" if it has no number.
+func numberText(r officialdocs.Row) string {
 	if r.Number == "" {
 		return ""
 	}
 	return i18n.T("issuing.number_and_date", r.Number, datefmt.Date(r.Date))
 }
 
-// Milestone returns who took a step and when, or "" if nobody has.
-func Milestone(m officialdocs.Milestone) string {
+// milestoneText returns who took a step and when, or "" if nobody has.
+func milestoneText(m officialdocs.Milestone) string {
 	if m.At.IsZero() {
 		return ""
 	}
-	return display.JoinWithDots(m.Name, Time(m.At))
+	return display.JoinWithDots(m.Name, timeText(m.At))
 }
 
 var signatureKeyByRole = map[official.SignerRole]string{
 	official.SecretarySigner: "issuing.signed_secretary", official.ChairSigner: "issuing.signed_chair", official.Seal: "issuing.signed_seal",
 }
 
-// Signatures lists the digital signatures and the people who have yet to sign, one per line, or mentions the scan
+// signatureLines lists the digital signatures and the people who have yet to sign, one per line, or mentions the scan
 // that replaces them.
-func Signatures(v officialdocs.View) string {
+func signatureLines(v officialdocs.View) string {
 	if v.HasScan {
 		return i18n.T("issuing.signed_paper")
 	}
@@ -137,7 +136,7 @@ func Signatures(v officialdocs.View) string {
 		lines = append(lines, line)
 	}
 	if at := v.Extension.Timestamp; !at.IsZero() {
-		lines = append(lines, i18n.T("issuing.timestamped", Time(at)))
+		lines = append(lines, i18n.T("issuing.timestamped", timeText(at)))
 	} else if v.LacksTimestamp && v.Viewer.IsSecretary {
 		lines = append(lines, i18n.T("issuing.no_timestamp"))
 	}
@@ -151,8 +150,8 @@ func Signatures(v officialdocs.View) string {
 	return i18n.Join("\n", lines...)
 }
 
-// ScanWarning returns "" unless a scan has fewer pages than the approved file. More pages are usual: scanners add blank backs.
-func ScanWarning(v officialdocs.View) string {
+// scanWarning returns "" unless a scan has fewer pages than the approved file. More pages are usual: scanners add blank backs.
+func scanWarning(v officialdocs.View) string {
 	if !v.HasScan || v.State != official.Approved || v.ScanPages >= v.ApprovedPages {
 		return ""
 	}
