@@ -35,7 +35,7 @@ func TestEveryPlaceOfTheDeskOpens(t *testing.T) {
 			return err
 		}}
 	}
-	const tab, place = "widget.Tab", "navigation.Item"
+	const tab, place = "widget.Tab", "pane.NavigationItem"
 	c.run(
 		visit("home.open_documents", "widget.Button", "desk.paste_agenda"),
 		visit("desk.tab_invitation", tab, "desk.column_recipient"),

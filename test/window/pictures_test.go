@@ -203,7 +203,7 @@ func (p *pictureTour) open(w **harness.Window, spec harness.WindowSpec) func() e
 }
 
 func (p *pictureTour) openPlace(w *harness.Window, key string) func() error {
-	return func() error { return w.Tap(p.ctx, p.label(key), "navigation.Item") }
+	return func() error { return w.Tap(p.ctx, p.label(key), "pane.NavigationItem") }
 }
 
 func (p *pictureTour) openTab(w *harness.Window, key string) func() error {

@@ -9,8 +9,8 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/agendascreen"
-	"phonghop/client/internal/ui/kit/excerpt"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/readerscreen"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
@@ -45,7 +45,7 @@ func TestSearchHitOpensPage(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenPlace(shell.PlaceSearch)
 	f.CommandErr = device.NewError("not_found") // the meeting has not loaded yet
-	rows := screentest.FindAll[*excerpt.Row](s)
+	rows := screentest.FindAll[*widget.ExcerptRow](s)
 	if len(rows) != 4 {
 		t.Fatalf("%d hits are shown", len(rows))
 	}
@@ -60,7 +60,7 @@ func TestSearchHitOpensPage(t *testing.T) {
 	}
 	s.Pop()
 	s.Pop()
-	screentest.FindAll[*excerpt.Row](s)[0].Tapped(nil)
+	screentest.FindAll[*widget.ExcerptRow](s)[0].Tapped(nil)
 	if page, ok := s.TopView().(*agendascreen.Page); !ok || page.SelectedItem().Number != "2" {
 		t.Fatalf("a hit in a conclusion opens %T", s.TopView())
 	}
@@ -68,7 +68,7 @@ func TestSearchHitOpensPage(t *testing.T) {
 	// If the user navigates elsewhere while the selected search result is still loading, the app must not open that
 	// result later.
 	f.CommandErr = device.NewError("not_found")
-	screentest.FindAll[*excerpt.Row](s)[1].Tapped(nil)
+	screentest.FindAll[*widget.ExcerptRow](s)[1].Tapped(nil)
 	s.Pop()
 	f.CommandErr = nil
 	s.Update()

@@ -9,7 +9,6 @@ import (
 
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -78,21 +77,21 @@ func (v *recusalsPage) Draw() fyne.CanvasObject {
 }
 
 func (v *recusalsPage) formObjects() []fyne.CanvasObject {
-	var itemOptions, personOptions []dropdown.Option
+	var itemOptions, personOptions []input.MenuOption
 	items := v.items
 	for _, i := range items {
-		itemOptions = append(itemOptions, dropdown.Option{Label: i.Number + ". " + i.Title})
+		itemOptions = append(itemOptions, input.MenuOption{Label: i.Number + ". " + i.Title})
 	}
 	item, people := v.selectedItem()
 	for _, p := range people {
-		personOptions = append(personOptions, dropdown.Option{Label: p.Name, Detail: p.FullPosition()})
+		personOptions = append(personOptions, input.MenuOption{Label: p.Name, Detail: p.FullPosition()})
 	}
 	person := slices.IndexFunc(people, func(p rollcall.RecusalRow) bool { return p.ID == v.person })
 	declare := widget.NewButton(i18n.T("recusal.declare"), widget.ButtonFilled, v.declare)
 	declare.SetEnabled(person >= 0)
 	return []fyne.CanvasObject{widget.NewText(i18n.T("recusal.help"), widget.StyleSecondary),
-		dropdown.New(i18n.T("recusal.item"), itemOptions, item, func(i int) { v.item = items[i].ID; v.Shell.Refresh() }),
-		dropdown.New(i18n.T("desk.person_name"), personOptions, person, func(i int) { v.person = people[i].ID; v.Shell.Refresh() }),
+		input.NewDropDown(i18n.T("recusal.item"), itemOptions, item, func(i int) { v.item = items[i].ID; v.Shell.Refresh() }),
+		input.NewDropDown(i18n.T("desk.person_name"), personOptions, person, func(i int) { v.person = people[i].ID; v.Shell.Refresh() }),
 		v.reason, widget.DialogButtons(declare)}
 }
 

@@ -12,8 +12,8 @@ import (
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/chart"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
@@ -132,17 +132,17 @@ var translationKeysBySeatingShape = map[seating.Shape]string{seating.UShape: "se
 // everybody is seated by rank. When it is changed later, each person keeps their seat number.
 func (v *seatingPage) buildControls() []fyne.CanvasObject {
 	s := v.seatsView
-	var options []dropdown.Option
+	var options []input.MenuOption
 	var commands []meeting.ArrangeSeats
 	for _, shape := range seating.Shapes() {
-		options = append(options, dropdown.Option{Label: i18n.T(translationKeysBySeatingShape[shape]), Detail: i18n.T("seats.most", i18n.FormatNumber(shape.MaxSeatCount()))})
+		options = append(options, input.MenuOption{Label: i18n.T(translationKeysBySeatingShape[shape]), Detail: i18n.T("seats.most", i18n.FormatNumber(shape.MaxSeatCount()))})
 		commands = append(commands, meeting.ArrangeSeats{Shape: shape, ByPrecedence: s.Shape == seating.NoSeatingPlan})
 	}
 	if s.HallHasSeatMap {
-		options, commands = append(options, dropdown.Option{Label: i18n.T("seats.hall_use")}), append(commands, meeting.ArrangeSeats{FromHall: true})
+		options, commands = append(options, input.MenuOption{Label: i18n.T("seats.hall_use")}), append(commands, meeting.ArrangeSeats{FromHall: true})
 	}
 	selected := slices.Index(seating.Shapes(), s.Shape)
-	layout := dropdown.New("", options, selected, nil)
+	layout := input.NewDropDown("", options, selected, nil)
 	layout.Placeholder, layout.OnSelected = i18n.T("seats.choose_layout"), func(i int) {
 		layout.SetSelected(selected) // the command may be refused, or change nothing
 		v.arrange(commands[i])

@@ -10,7 +10,6 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
@@ -35,29 +34,29 @@ func (s *Screen) refreshHeader() {
 	s.timeChip.Set(s.timeText())
 	model := []any{title, long, v.Quorum, v.Phase, v.HiddenFromProjector, s.timeChip.NaturalWidth(), s.shell.IsTinyWidth()}
 	s.header.RebuildIfChanged(model, func() fyne.CanvasObject {
-		items := []bar.Item{headerButton(icons.List, long, short, s.openAgenda)}
+		items := []widget.BarItem{headerButton(icons.List, long, short, s.openAgenda)}
 		if s.shell.IsTinyWidth() {
-			items = append(items, bar.Item{widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), s.openMoreActions).WithoutLabel()})
+			items = append(items, widget.BarItem{widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), s.openMoreActions).WithoutLabel()})
 		} else if v.Exists && v.Phase != meeting.Draft && v.Phase != meeting.Closed {
 			items = append(items, s.attendanceChip())
 		}
 		if v.Exists {
-			items = append(items, bar.Item{s.timeChip, nil})
+			items = append(items, widget.BarItem{s.timeChip, nil})
 		}
-		middle := bar.NewTitle(title, title)
+		middle := widget.NewBarTitle(title, title)
 		if v.HiddenFromProjector {
 			middle.WithIcon(icons.Lock)
 		}
 		height := float32(headerHeight)
 		if s.shell.IsTinyWidth() {
-			height = bar.CompactHeight
+			height = widget.CompactHeight
 		}
-		return bar.NewHeader(height, "", s.shell.Pop, middle, items...).WithLeadingItems(1)
+		return widget.NewHeaderBar(height, "", s.shell.Pop, middle, items...).WithLeadingItems(1)
 	})
 }
 
 // attendanceChip is green with a quorum, and opens the attendance list.
-func (s *Screen) attendanceChip() bar.Item {
+func (s *Screen) attendanceChip() widget.BarItem {
 	q, icon, kind := s.view.Quorum, icons.Users, widget.ChipPositive
 	labelKey := "chair.present"
 	if s.view.Phase == meeting.Published && s.view.OpeningQuorum.Present > q.Present {
@@ -69,12 +68,12 @@ func (s *Screen) attendanceChip() bar.Item {
 	open := func() { s.links.OpenAttendance(s.meetingID) }
 	full := widget.NewIconButton(icon, i18n.T(labelKey, q.Present, q.Members), open).AsChip(kind)
 	short := widget.NewIconButton(icon, fmt.Sprint(q.Present, "/", q.Members), open).AsChip(kind)
-	return bar.Item{full, short, full.IconOnly().AsChip(kind)}
+	return widget.BarItem{full, short, full.IconOnly().AsChip(kind)}
 }
 
-func headerButton(icon icons.Name, long, short string, onTapped func()) bar.Item {
+func headerButton(icon icons.Name, long, short string, onTapped func()) widget.BarItem {
 	full := widget.NewIconButton(icon, long, onTapped).WithLabelBeside()
-	return bar.Item{full, widget.NewIconButton(icon, short, onTapped).WithLabelBeside(), full.IconOnly()}
+	return widget.BarItem{full, widget.NewIconButton(icon, short, onTapped).WithLabelBeside(), full.IconOnly()}
 }
 
 // timeText returns the time of the running item, or else the state of the meeting.

@@ -14,7 +14,6 @@ import (
 	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/progress"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -37,7 +36,7 @@ type panel struct {
 	scroll                 *widget.Scroll
 	// The clocks and the progress bar are updated in place, so that a tick rebuilds nothing.
 	clock, summaryClock *widget.Text
-	progress            *progress.Bar
+	progress            *widget.ProgressBar
 	rowOrder            []icons.Name // see arrangeRows
 	callButtons         [maxQueueRows]*stepButton
 }
@@ -47,7 +46,7 @@ func panelWidth() float32 { return pane.SidebarWidth / min(theme.Scale(), 1) }
 
 func newPanel(s *Screen) *panel {
 	p := &panel{screen: s, side: pane.NewComponent(), inSheet: pane.NewComponent(), summary: pane.NewComponent(),
-		clock: widget.NewText("", widget.StyleHeading), summaryClock: widget.NewText("", widget.StyleStrong), progress: progress.NewBar()}
+		clock: widget.NewText("", widget.StyleHeading), summaryClock: widget.NewText("", widget.StyleStrong), progress: widget.NewProgressBar()}
 	p.scroll = widget.NewScroll(widget.WithPadding(panelPadding, panelPadding, p.side.Object()))
 	p.side.ParentScroll = func() *widget.Scroll { return p.scroll }
 	for i := range p.callButtons {

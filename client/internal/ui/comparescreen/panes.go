@@ -7,7 +7,6 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -96,13 +95,13 @@ func (p *panes) Draw() fyne.CanvasObject {
 		body = pane.EqualHalves(half(0), half(1))
 	}
 	s := p.area.Shell
-	top := bar.NewHeader(bar.CompactHeight, i18n.T("common.back"), s.Pop, nil, p.FloorItems()...)
+	top := widget.NewHeaderBar(widget.CompactHeight, i18n.T("common.back"), s.Pop, nil, p.FloorItems()...)
 	return widget.NewTopMiddleBottomLayout(top, s.WithStatus(body, p.views[0].Status), toolbars[p.active])
 }
 
 // buildTab returns the caption of a side, which makes that side the active one.
 func (p *panes) buildTab(side int) fyne.CanvasObject {
-	title := bar.NewTitle(p.caption(side), p.views[side].Document.Title)
+	title := widget.NewBarTitle(p.caption(side), p.views[side].Document.Title)
 	if side != p.active {
 		title.OnPress = func() { p.activate(side) }
 		return widget.NewBar(widget.WithPadding(4, 0, title)).WithColors(theme.CardBackground, "")

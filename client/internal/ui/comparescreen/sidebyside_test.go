@@ -10,7 +10,6 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/platform/pointer"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/widget"
@@ -78,7 +77,7 @@ func TestOneToolbarActsOnThePaneThatWasTouchedLast(t *testing.T) {
 	buttons := slices.DeleteFunc(screentest.FindAll[*widget.Button](s), func(b *widget.Button) bool {
 		return b.Label() == i18n.T("common.retry") // hidden in the page
 	})
-	count := len(buttons) + len(screentest.FindAll[*widget.IconButton](s)) + len(screentest.FindAll[*bar.Title](s))
+	count := len(buttons) + len(screentest.FindAll[*widget.IconButton](s)) + len(screentest.FindAll[*widget.BarTitle](s))
 	if count > 15 || !s.ShowsText(i18n.T("floor.ask_short")) {
 		t.Errorf("%d controls, want at most 15 with the button for the floor", count)
 	}

@@ -2,14 +2,14 @@ package display
 
 import (
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/input"
 )
 
 // PersonOptions returns a menu option for each person.
-func PersonOptions(people []device.PersonRow) []dropdown.Option {
-	options := make([]dropdown.Option, len(people))
+func PersonOptions(people []device.PersonRow) []input.MenuOption {
+	options := make([]input.MenuOption, len(people))
 	for i, p := range people {
-		options[i] = dropdown.Option{Label: p.Name, Detail: p.FullPosition()}
+		options[i] = input.MenuOption{Label: p.Name, Detail: p.FullPosition()}
 	}
 	return options
 }

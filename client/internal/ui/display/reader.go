@@ -6,7 +6,6 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
-	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/widget"
@@ -53,7 +52,7 @@ type Reader interface {
 	// the area also shows announcements and the user's turn to speak.
 	DrawParts(withMessages bool) (area, toolbar fyne.CanvasObject)
 	// FloorItems returns the header's button that asks for the floor, during a sitting.
-	FloorItems() []bar.Item
+	FloorItems() []widget.BarItem
 	PageView() *pageview.PageView
 	ShowPage(page int)
 	IsLoaded() bool

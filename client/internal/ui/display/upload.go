@@ -8,7 +8,6 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/progress"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 )
@@ -39,7 +38,7 @@ func UploadBanner(u admin.Upload) []fyne.CanvasObject {
 // UploadRow returns a row that shows the progress of an upload. Its buttons call the cancel or retry function with the
 // upload's ID, and then update the shell.
 func UploadRow(s *shell.Shell, u admin.Upload, cancel, retry func(uploadID string)) fyne.CanvasObject {
-	row := progress.NewRow(icons.FileText, u.Name)
+	row := widget.NewProgressRow(icons.FileText, u.Name)
 	row.OnCancel = func() { cancel(u.ID); s.Update() }
 	part := float32(completedUploadSteps(u)) / uploadProgressSteps
 	switch u.Stage {
@@ -47,13 +46,13 @@ func UploadRow(s *shell.Shell, u admin.Upload, cancel, retry func(uploadID strin
 		if !strings.HasPrefix(u.ErrorCode, "pdf_") { // retrying cannot fix an invalid file
 			row.OnRetry = func() { retry(u.ID); s.Update() }
 		}
-		row.Set(progress.Failed, part, i18n.Refusal(u.ErrorCode))
+		row.Set(widget.Failed, part, i18n.Refusal(u.ErrorCode))
 	case admin.UploadDone:
-		row.Set(progress.Warning, 1, UploadWarnings(u))
+		row.Set(widget.Warning, 1, UploadWarnings(u))
 	case admin.UploadProcessing:
-		row.Set(progress.Running, 1, i18n.T("desk.reading_file"))
+		row.Set(widget.Running, 1, i18n.T("desk.reading_file"))
 	default:
-		row.Set(progress.Running, part, i18n.T("submission.sending"))
+		row.Set(widget.Running, part, i18n.T("submission.sending"))
 	}
 	if u.Stage != admin.UploadFailed && u.Stage != admin.UploadDone {
 		return row

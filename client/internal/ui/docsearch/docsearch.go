@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/excerpt"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
@@ -199,7 +198,7 @@ func (f *SearchPanel) BuildResultList() []fyne.CanvasObject {
 			}
 			n := index
 			index++
-			rows = append(rows, excerpt.NewRow(strconv.Itoa(h.Position.Place.Page), h.TextBefore, h.MatchedText, h.TextAfter, n == f.CurrentHitIndex, func() { f.selectHit(n, hits) }))
+			rows = append(rows, widget.NewExcerptRow(strconv.Itoa(h.Position.Place.Page), h.TextBefore, h.MatchedText, h.TextAfter, n == f.CurrentHitIndex, func() { f.selectHit(n, hits) }))
 		}
 		out = append(out, widget.Column(0, rows...))
 	}
@@ -236,7 +235,7 @@ func (f *SearchPanel) ownHitRows() (out []fyne.CanvasObject) {
 		if h.Page > 0 {
 			page = strconv.Itoa(h.Page)
 		}
-		out = append(out, excerpt.NewRow(page, h.Before, h.Match, h.After, false, func() { f.openOwnHit(h) }))
+		out = append(out, widget.NewExcerptRow(page, h.Before, h.Match, h.After, false, func() { f.openOwnHit(h) }))
 	}
 	return out
 }

@@ -8,9 +8,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
@@ -40,7 +40,7 @@ func (t *tab) showArchiveForm(contents protocol.ArchiveContents) {
 	for _, years := range []int{70, 50, 30, 20, 10} {
 		labels = append(labels, i18n.T("export.years", years))
 	}
-	retention := dropdown.New(i18n.T("export.retention"), dropdown.Labels(labels...), min(max(last.Retention, 1), protocol.MaxRetention)-1, nil)
+	retention := input.NewDropDown(i18n.T("export.retention"), input.MenuLabels(labels...), min(max(last.Retention, 1), protocol.MaxRetention)-1, nil)
 	objects := warningBanners(contents.Warnings, "export.expect.")
 	if len(t.missing) > 0 {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("export.lacks", i18n.Join("; ", t.missing...)), "", nil))

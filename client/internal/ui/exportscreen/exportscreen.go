@@ -19,7 +19,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/progress"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -171,21 +170,21 @@ func (v *page) progress() fyne.CanvasObject {
 	if isSaved := e.State == protocol.ExportDone && v.Shell.Options.DownloadURL == nil; e.ID == "" || isSaved && len(e.Warnings) == 0 {
 		return nil // a toast reports a saved file
 	}
-	row, size := progress.NewRow(icons.Download, e.Name), i18n.FormatFileSize(e.Bytes)
+	row, size := widget.NewProgressRow(icons.Download, e.Name), i18n.FormatFileSize(e.Bytes)
 	if e.CanCancel {
 		row.OnCancel = v.Exports.CancelExport
 	}
 	switch {
 	case e.State == protocol.ExportFailed:
-		row.Set(progress.Failed, float32(e.Percent)/100, i18n.Refusal(e.Code))
+		row.Set(widget.Failed, float32(e.Percent)/100, i18n.Refusal(e.Code))
 	case e.State == protocol.ExportDone && len(e.Warnings) > 0:
-		row.Set(progress.Warning, 1, i18n.T("export.done_with_warnings", size))
+		row.Set(widget.Warning, 1, i18n.T("export.done_with_warnings", size))
 	case e.State == protocol.ExportDone:
-		row.Set(progress.Done, 1, i18n.T("export.done", size))
+		row.Set(widget.Done, 1, i18n.T("export.done", size))
 	case e.State == protocol.ExportWaiting:
-		row.Set(progress.Running, 0, i18n.T("export.waiting"))
+		row.Set(widget.Running, 0, i18n.T("export.waiting"))
 	default:
-		row.Set(progress.Running, float32(e.Percent)/100, i18n.JoinWithDots(strconv.Itoa(e.Percent)+"%", size))
+		row.Set(widget.Running, float32(e.Percent)/100, i18n.JoinWithDots(strconv.Itoa(e.Percent)+"%", size))
 	}
 	return widget.WithPadding(theme.Gap, theme.Gap, row)
 }

@@ -14,7 +14,6 @@ import (
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/excerpt"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
@@ -242,7 +241,7 @@ func (f *searchPage) buildResultList() []fyne.CanvasObject {
 			if p.In == protocol.HitInPage {
 				pages++
 			}
-			rows = append(rows, excerpt.NewRow(number, p.Before, p.Match, p.After, false, func() { f.openHit(m, p) }))
+			rows = append(rows, widget.NewExcerptRow(number, p.Before, p.Match, p.After, false, func() { f.openHit(m, p) }))
 		}
 		if m.Pages > pages && !m.External {
 			rows = append(rows, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("search_meetings.pages", m.Pages), widget.ButtonTinted, func() { f.OpenAllSearchHits(m.Meeting.ID, f.resultsView.Phrase) })))

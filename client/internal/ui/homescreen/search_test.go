@@ -11,7 +11,6 @@ import (
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/tasks"
-	"phonghop/client/internal/ui/kit/excerpt"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
@@ -95,7 +94,7 @@ func TestSearchOpensTasksPollsAndReceivedDocuments(t *testing.T) {
 		t.Error("a task without the phrase is listed")
 	}
 	for i, want := range []string{"*consultationscreen.page", "*reportscreen.officialPage"} {
-		if screentest.FindAll[*excerpt.Row](s)[i].Tapped(nil); s.TopViewTypeName() != want || len(s.Views()) != 3 {
+		if screentest.FindAll[*widget.ExcerptRow](s)[i].Tapped(nil); s.TopViewTypeName() != want || len(s.Views()) != 3 {
 			t.Errorf("hit %d opens %T as view %d", i, s.TopView(), len(s.Views()))
 		}
 		s.Pop()

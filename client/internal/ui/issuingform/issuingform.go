@@ -9,9 +9,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -46,16 +46,16 @@ type recipientFields struct {
 
 // choice is a drop-down over a list of values.
 type choice[T comparable] struct {
-	field  *dropdown.DropDown
+	field  *input.DropDown
 	values []T
 }
 
-func newChoice[T comparable](labelKey string, values []T, selected T, option func(T) dropdown.Option) choice[T] {
-	options := make([]dropdown.Option, len(values))
+func newChoice[T comparable](labelKey string, values []T, selected T, option func(T) input.MenuOption) choice[T] {
+	options := make([]input.MenuOption, len(values))
 	for i, v := range values {
 		options[i] = option(v)
 	}
-	return choice[T]{dropdown.New(i18n.T(labelKey), options, slices.Index(values, selected), nil), values}
+	return choice[T]{input.NewDropDown(i18n.T(labelKey), options, slices.Index(values, selected), nil), values}
 }
 
 func (c choice[T]) value() (v T) {
@@ -70,11 +70,11 @@ func (c choice[T]) value() (v T) {
 func New(f *form.Form, room roster.State, kind official.Kind, value org.Issuing) *Editor {
 	e := &Editor{form: f, room: room, recipientList: pane.NewComponent(), needsSymbol: kind.IsNumbered()}
 	issuers := slices.DeleteFunc(room.Org.Descendants(""), func(id org.UnitID) bool { return !room.Org.Units[id].IsIssuer() && id != value.Issuer })
-	e.issuer = newChoice("issuer.issuer", issuers, value.Issuer, func(id org.UnitID) dropdown.Option { return e.option(org.Recipient{Unit: id}) })
+	e.issuer = newChoice("issuer.issuer", issuers, value.Issuer, func(id org.UnitID) input.MenuOption { return e.option(org.Recipient{Unit: id}) })
 	e.symbol = f.AddInput(i18n.T("issuer.symbol"), i18n.T("issuer.symbol_hint"), value.Symbol, false, org.MaxSymbol)
-	e.signer = newChoice("issuer.signer", append([]org.PersonID{""}, e.people()...), value.Signer, func(id org.PersonID) dropdown.Option {
+	e.signer = newChoice("issuer.signer", append([]org.PersonID{""}, e.people()...), value.Signer, func(id org.PersonID) input.MenuOption {
 		if id == "" {
-			return dropdown.Option{Label: i18n.T("issuer.no_signer")}
+			return input.MenuOption{Label: i18n.T("issuer.no_signer")}
 		}
 		return e.option(org.Recipient{Person: id})
 	})
@@ -97,7 +97,7 @@ func New(f *form.Form, room roster.State, kind official.Kind, value org.Issuing)
 
 // FixIssuer makes a unit the only issuer on offer. Call it before Objects.
 func (e *Editor) FixIssuer(id org.UnitID) {
-	e.issuer = newChoice("issuer.issuer", []org.UnitID{id}, id, func(id org.UnitID) dropdown.Option { return e.option(org.Recipient{Unit: id}) })
+	e.issuer = newChoice("issuer.issuer", []org.UnitID{id}, id, func(id org.UnitID) input.MenuOption { return e.option(org.Recipient{Unit: id}) })
 }
 
 func (e *Editor) people() (out []org.PersonID) {
@@ -109,8 +109,8 @@ func (e *Editor) people() (out []org.PersonID) {
 	return out
 }
 
-func (e *Editor) option(r org.Recipient) dropdown.Option {
-	return dropdown.Option{Label: recipientName(e.room, r), Detail: e.room.PersonOn(r.Person, org.DateOf(e.form.Now())).FullPosition()}
+func (e *Editor) option(r org.Recipient) input.MenuOption {
+	return input.MenuOption{Label: recipientName(e.room, r), Detail: e.room.PersonOn(r.Person, org.DateOf(e.form.Now())).FullPosition()}
 }
 
 // followIssuer proposes the symbol and the signer's capacity that the chosen issuer uses for other documents.
@@ -165,7 +165,7 @@ func (e *Editor) addCapacityFields(capacity []org.CapacityLine) {
 			line.Authority = authorities[0]
 		}
 		e.lines = append(e.lines, capacityFields{
-			newChoice("issuer.authority", authorities, line.Authority, func(a org.Authority) dropdown.Option { return dropdown.Option{Label: i18n.T(authorityKeys[a])} }),
+			newChoice("issuer.authority", authorities, line.Authority, func(a org.Authority) input.MenuOption { return input.MenuOption{Label: i18n.T(authorityKeys[a])} }),
 			e.form.AddInput(i18n.T(titleKey), "", line.Title, false, org.MaxText),
 		})
 	}

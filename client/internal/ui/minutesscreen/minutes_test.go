@@ -13,8 +13,8 @@ import (
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/agendascreen"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
@@ -142,7 +142,7 @@ func TestDraftConclusionTakesANoteAndSurvivesChoosingAnotherItem(t *testing.T) {
 		option int
 		text   string
 	}{{1, ""}, {2, note}} {
-		screentest.FindAll[*dropdown.DropDown](s)[0].OnSelected(want.option)
+		screentest.FindAll[*input.DropDown](s)[0].OnSelected(want.option)
 		if got := v.conclusion.Field.Text(); got != want.text {
 			t.Errorf("item %d has %q, want %q", want.option, got, want.text)
 		}
@@ -232,7 +232,7 @@ func TestTypedNoteMovesToTheChosenItem(t *testing.T) {
 		f.MinutesView.Target.Restricted = isRestricted
 		s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
 		openTab(s).newNoteField.SetText("Bổ sung")
-		screentest.FindAll[*dropdown.DropDown](s)[0].OnSelected(1)
+		screentest.FindAll[*input.DropDown](s)[0].OnSelected(1)
 		if slices.Contains(f.RecordedCommands, `writing "i1" Bổ sung`) == isRestricted {
 			t.Errorf("restricted: %v, commands: %q", isRestricted, f.RecordedCommands)
 		}

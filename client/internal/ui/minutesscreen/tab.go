@@ -12,7 +12,6 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -121,10 +120,10 @@ func (v *tab) refreshItemPicker() {
 	}
 	v.itemTitle.SetText(title)
 	items := v.Minutes.NoteTargets(v.meetingID)
-	options := []dropdown.Option{{Label: i18n.T("notes.all"), Detail: i18n.T("notes.all_help")}}
+	options := []input.MenuOption{{Label: i18n.T("notes.all"), Detail: i18n.T("notes.all_help")}}
 	ids := []meeting.ItemID{""}
 	for _, i := range items {
-		options = append(options, dropdown.Option{Label: i18n.T("agenda.item", i.Number), Detail: display.TruncateForPreview(i.Title)})
+		options = append(options, input.MenuOption{Label: i18n.T("agenda.item", i.Number), Detail: display.TruncateForPreview(i.Title)})
 		ids = append(ids, i.ID)
 	}
 	if !slices.Contains(ids, v.selectedItem) {
@@ -132,7 +131,7 @@ func (v *tab) refreshItemPicker() {
 		v.Shell.ScheduleUpdate()
 	}
 	v.itemPicker.RebuildIfChanged([]any{options, ids, v.selectedItem}, func() fyne.CanvasObject {
-		return dropdown.New("", options, slices.Index(ids, v.selectedItem), func(i int) {
+		return input.NewDropDown("", options, slices.Index(ids, v.selectedItem), func(i int) {
 			v.selectedItem, v.maxListedNotes, v.conclusion = ids[i], notesPageSize, nil // its draft is kept
 
 			// A note that is being typed moves to the chosen item, but never out of a restricted one.

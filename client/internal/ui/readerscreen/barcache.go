@@ -5,7 +5,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
@@ -16,7 +15,7 @@ type toolbarCache struct {
 	model            readerModel
 	pageNumberLength int // length of the page number text, which affects the row width
 	top, bottom      fyne.CanvasObject
-	toolbar          *bar.Toolbar // part of bottom; built on first use
+	toolbar          *widget.Toolbar // part of bottom; built on first use
 	pageTurnControls []pageTurnButtons
 	surroundOnlyPage bool // the last Draw put nothing but the page view between the bars
 }

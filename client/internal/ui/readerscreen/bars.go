@@ -8,7 +8,6 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -23,33 +22,33 @@ const minWideReaderWidth = 760
 // topBar builds the one row above the page: the back button, the title with its menu of documents, and the floor.
 func (r *Page) topBar() fyne.CanvasObject {
 	v := r.readerView
-	var middle bar.Middle
+	var middle widget.BarMiddle
 	back := cmp.Or(display.ItemLabel(v.ItemRow.Number), display.ReaderBackLabel(r.meetingID))
 	if v.Position.Item == meeting.ConsultationItem { // a poll shows no items
 		back = i18n.T("common.back")
 	}
 	if r.isIndependent() {
-		back, middle = i18n.T("common.back"), bar.NewTitle(r.Title(), r.Title())
+		back, middle = i18n.T("common.back"), widget.NewBarTitle(r.Title(), r.Title())
 	} else if v.Document.Title != "" {
-		title := bar.NewTitle(display.ReaderTitle(v), "").WithIcon(icons.ChevronDown)
+		title := widget.NewBarTitle(display.ReaderTitle(v), "").WithIcon(icons.ChevronDown)
 		middle, title.OnPress = title, func() { widget.ShowMenu(r.Shell.Window.Canvas(), r.documentsMenu(v.Position.Item)...) }
 	}
-	var items []bar.Item
+	var items []widget.BarItem
 	if name := r.lastModel.SpeakerName; name != "" {
-		items = append(items, bar.Item{widget.NewChip(i18n.T("floor.speaker_now", name), widget.ChipNeutral).WithIcon(icons.Mic), nil})
+		items = append(items, widget.BarItem{widget.NewChip(i18n.T("floor.speaker_now", name), widget.ChipNeutral).WithIcon(icons.Mic), nil})
 	}
 	for _, o := range r.statusChips() {
-		items = append(items, bar.NewItem(o))
+		items = append(items, widget.NewBarItem(o))
 	}
-	return bar.NewHeader(bar.CompactHeight, back, r.leaveReader, middle, append(items, r.FloorItems()...)...)
+	return widget.NewHeaderBar(widget.CompactHeight, back, r.leaveReader, middle, append(items, r.FloorItems()...)...)
 }
 
 // FloorItems implements display.Reader.
-func (r *Page) FloorItems() []bar.Item {
+func (r *Page) FloorItems() []widget.BarItem {
 	if !r.offersFloor() {
 		return nil
 	}
-	return []bar.Item{r.speakItem()}
+	return []widget.BarItem{r.speakItem()}
 }
 
 func (r *Page) offersFloor() bool {
@@ -65,7 +64,7 @@ func (r *Page) loadFloorControls() any {
 }
 
 // speakItem returns the button that asks for the floor. It stays while that is not possible, and then says why.
-func (r *Page) speakItem() bar.Item {
+func (r *Page) speakItem() widget.BarItem {
 	a := r.speakerControls.Action()
 	if a.Run == nil {
 		reason := "floor.not_now"
@@ -75,9 +74,9 @@ func (r *Page) speakItem() bar.Item {
 		a.Label, a.Run = i18n.T("floor.ask_short"), func() { r.Shell.ShowToast(i18n.T(reason)) }
 	}
 	if r.isNarrowReader() {
-		return bar.NewItem(widget.NewIconButton(a.Icon, a.Label, a.Run).WithLabelBeside())
+		return widget.NewBarItem(widget.NewIconButton(a.Icon, a.Label, a.Run).WithLabelBeside())
 	}
-	return bar.Item{widget.NewButton(a.Label, widget.ButtonTinted, a.Run).WithIcon(a.Icon)}
+	return widget.BarItem{widget.NewButton(a.Label, widget.ButtonTinted, a.Run).WithIcon(a.Icon)}
 }
 
 // pageActions returns what is unusual about the current page, most important first. The menu has all of them.

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"phonghop/client/internal/feature/reader"
-	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 
@@ -82,7 +81,7 @@ func TestAtMost15ControlsAndAlwaysTheFloor(t *testing.T) {
 				names = append(names, b.Label())
 			}
 			names = slices.DeleteFunc(names, func(name string) bool { return name == i18n.T("common.retry") }) // hidden in the page
-			if len(names)+len(screentest.FindAll[*bar.Title](s)) > 15 || !slices.Contains(names, i18n.T("floor.ask_short")) {
+			if len(names)+len(screentest.FindAll[*widget.BarTitle](s)) > 15 || !slices.Contains(names, i18n.T("floor.ask_short")) {
 				t.Errorf("%v: %q", size, names)
 			}
 		}

@@ -8,9 +8,9 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/feature/reader"
-	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
@@ -60,7 +60,7 @@ func TestTapShowsWholeTitle(t *testing.T) {
 	f.MeetingView.Items[1].Documents[0].Title = screentest.LongTitle
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
 	s.OpenReader("m")
-	screentest.FindAll[*bar.Title](s)[0].Tapped(nil)
+	screentest.FindAll[*widget.BarTitle](s)[0].Tapped(nil)
 	if !s.DialogShowsText(screentest.LongTitle) {
 		t.Error("the dialog does not show the whole title")
 	}

@@ -3,7 +3,7 @@ package readerscreen
 import (
 	"testing"
 
-	"phonghop/client/internal/ui/kit/excerpt"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -26,7 +26,7 @@ func TestSearchListsOwnTextsAndNearMisses(t *testing.T) {
 			t.Errorf("%q is not shown", label)
 		}
 	}
-	rows := screentest.FindAll[*excerpt.Row](s)
+	rows := screentest.FindAll[*widget.ExcerptRow](s)
 	rows[0].OnPress()
 	rows[1].OnPress()
 	if opened != "i2" || !s.HasRecordedCommand("document i2 d2 1 4") {

@@ -11,7 +11,6 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
@@ -88,7 +87,7 @@ func (p *annotator) toolbarTools(count int) []penTool {
 func (p *annotator) showStyleMenu() {
 	r, top := p.reader, p.styleControls()
 	if r.toolbarLayout().toolCount < mainToolCount || top == nil {
-		top = slices.Insert(top, 0, fyne.CanvasObject(bar.NewGrid(penToolWidth, p.toolButtons(penTools[:mainToolCount]...)...)))
+		top = slices.Insert(top, 0, fyne.CanvasObject(widget.NewToolGrid(penToolWidth, p.toolButtons(penTools[:mainToolCount]...)...)))
 	}
 	finger := widget.MenuItem{Icon: icons.Hand, Label: i18n.T("ink.read"), Run: p.stopFingerWriting}
 	if r.usesPen {

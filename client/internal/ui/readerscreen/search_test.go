@@ -9,7 +9,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/docsearch"
-	"phonghop/client/internal/ui/kit/excerpt"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
@@ -117,14 +117,14 @@ func TestSearchAllMeetingDocuments(t *testing.T) {
 	if v.Panel.QueryField.Text() != "đầu tư" || !v.Panel.SearchAllDocuments {
 		t.Errorf("the running search is not restored: %q", v.Panel.QueryField.Text())
 	}
-	var rows []*excerpt.Row
+	var rows []*widget.ExcerptRow
 	for _, o := range v.Panel.BuildResultList() {
 		c, ok := o.(*fyne.Container)
 		if !ok {
 			continue
 		}
 		for _, inner := range c.Objects {
-			if e, ok := inner.(*excerpt.Row); ok {
+			if e, ok := inner.(*widget.ExcerptRow); ok {
 				rows = append(rows, e)
 			}
 		}

@@ -9,7 +9,6 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/reflow"
 	"phonghop/client/internal/ui/inkview"
-	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
@@ -47,15 +46,15 @@ func (w *textLayer) selectionBar() fyne.CanvasObject {
 		cellWidth = theme.MinTouchTarget
 	}
 	if !r.doc.AllowsCopyingText() {
-		return widget.Column(4, widget.NewText(i18n.T("reader.no_copy"), widget.StyleSecondary), bar.NewGrid(cellWidth, buttons...))
+		return widget.Column(4, widget.NewText(i18n.T("reader.no_copy"), widget.StyleSecondary), widget.NewToolGrid(cellWidth, buttons...))
 	}
 	if notice := i18n.T("reader.machine_read"); w.text.Recognized {
 		if r.isTinyWindow {
 			notice = i18n.T("search.machine_read")
 		}
-		return widget.Column(4, widget.NewText(notice, widget.StyleSecondary), bar.NewGrid(cellWidth, buttons...))
+		return widget.Column(4, widget.NewText(notice, widget.StyleSecondary), widget.NewToolGrid(cellWidth, buttons...))
 	}
-	return bar.NewGrid(cellWidth, buttons...)
+	return widget.NewToolGrid(cellWidth, buttons...)
 }
 
 // selectedText returns the selected words, or "" if there are none.

@@ -5,7 +5,6 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/pane"
@@ -33,14 +32,14 @@ var toolbarLayouts = []toolbarLayout{
 const toolbarCellWidth = 70
 
 // toolbar returns the bottom toolbar for the current model, with as many tools as fit.
-func (r *Page) toolbar() *bar.Toolbar {
+func (r *Page) toolbar() *widget.Toolbar {
 	c := &r.cachedToolbars
 	if c.toolbar == nil {
 		var variants []func() fyne.CanvasObject
 		for _, l := range toolbarLayouts {
 			variants = append(variants, func() fyne.CanvasObject { return r.buildToolbarRow(l) })
 		}
-		c.toolbar = bar.NewToolbar(variants...)
+		c.toolbar = widget.NewToolbar(variants...)
 	}
 	return c.toolbar
 }
@@ -73,7 +72,7 @@ func (r *Page) buildToolbarRow(l toolbarLayout) fyne.CanvasObject {
 	if l.toolCount == 0 {
 		return pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false), more.WithoutLabel())
 	}
-	left, right := []fyne.CanvasObject{bar.NewGridRow(toolbarCellWidth, r.writingButtons(l)...)}, []fyne.CanvasObject{more}
+	left, right := []fyne.CanvasObject{widget.NewToolGridRow(toolbarCellWidth, r.writingButtons(l)...)}, []fyne.CanvasObject{more}
 	if r.readerView.IsReadOnly {
 		left = nil
 	} else if l.hasLayerChip {
@@ -94,7 +93,7 @@ func (r *Page) buildToolbarRow(l toolbarLayout) fyne.CanvasObject {
 	if l.toolCount == 1 { // a phone has no width to spare
 		return pane.ToolbarRowForDominantHand(widget.Row(0, -1, more.WithoutLabel(), pages), left...)
 	}
-	turn := widget.Row(0, -1, bar.NewGridRow(toolbarCellWidth, right...), pages)
+	turn := widget.Row(0, -1, widget.NewToolGridRow(toolbarCellWidth, right...), pages)
 	return widget.WithPadding(4, 0, pane.ToolbarRowForDominantHand(turn, left...))
 }
 

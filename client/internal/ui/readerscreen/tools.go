@@ -7,7 +7,6 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pageview"
@@ -69,7 +68,7 @@ func (r *Page) showToolsMenu() {
 	pen := r.annotator
 	inToolbar := pen.toolbarTools(r.toolbarLayout().toolCount)
 	others := slices.DeleteFunc(slices.Clone(penTools), func(t penTool) bool { return slices.Contains(inToolbar, t) })
-	top := []fyne.CanvasObject{bar.NewGrid(penToolWidth, pen.toolButtons(others...)...), widget.Divider()}
+	top := []fyne.CanvasObject{widget.NewToolGrid(penToolWidth, pen.toolButtons(others...)...), widget.Divider()}
 	if r.readerView.IsReadOnly {
 		top = nil
 	}

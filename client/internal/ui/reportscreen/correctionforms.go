@@ -14,7 +14,6 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -217,7 +216,7 @@ func (f *speakerForm) Model() any { return pane.CurrentDisplaySettings() }
 func (f *speakerForm) Draw() fyne.CanvasObject {
 	people := append([]device.PersonRow{{Name: i18n.T("correct.nobody")}}, f.Corrections.PossibleSpeakers(f.meetingID, f.note.Item)...)
 	selected := slices.IndexFunc(people, func(p device.PersonRow) bool { return p.ID == f.speaker })
-	speaker := dropdown.New(i18n.T("correct.speakers"), display.PersonOptions(people), selected, func(i int) { f.speaker = people[i].ID })
+	speaker := input.NewDropDown(i18n.T("correct.speakers"), display.PersonOptions(people), selected, func(i int) { f.speaker = people[i].ID })
 	note := widget.Column(4, pane.Paragraphs(f.note.Text, widget.StyleBody), widget.NewText(noteCaption(f.note), widget.StyleSecondary))
 	return widget.NewTopMiddleBottomLayout(f.Shell.Header(widget.PageHeader{Title: f.Title()}),
 		pane.FillScrollWithColumn(f.scroll, pane.ListWidth, widget.NewPanel(note), speaker, f.reason), f.footer(f.submit))

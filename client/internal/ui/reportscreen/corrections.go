@@ -10,7 +10,6 @@ import (
 
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -114,7 +113,7 @@ func (v *correctionsPage) buildHeader() fyne.CanvasObject {
 		for _, x := range v.view.Sittings {
 			labels = append(labels, display.JoinWithDots(i18n.T("correct.sitting", x.Number), form.FormatDate(x.Started)))
 		}
-		objects = append(objects, dropdown.New("", dropdown.Labels(labels...), v.sitting-1, func(i int) {
+		objects = append(objects, input.NewDropDown("", input.MenuLabels(labels...), v.sitting-1, func(i int) {
 			v.sitting = i + 1
 			v.Shell.Refresh()
 		}))

@@ -11,12 +11,12 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/ui/kit/excerpt"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/protocol"
@@ -45,8 +45,8 @@ func fakeWithMinutesText() *screentest.Fake {
 // tapPassage taps the paragraph with the given text.
 func tapPassage(s *screentest.Harness, text string) {
 	s.T.Helper()
-	all := screentest.FindAll[*excerpt.Passage](s)
-	at := slices.IndexFunc(all, func(p *excerpt.Passage) bool { return p.Text() == text })
+	all := screentest.FindAll[*widget.Passage](s)
+	at := slices.IndexFunc(all, func(p *widget.Passage) bool { return p.Text() == text })
 	if at < 0 {
 		s.T.Fatalf("no paragraph %q", text)
 	}
@@ -311,7 +311,7 @@ func fakeWithLongMinutes() *screentest.Fake {
 
 func TestLongDocumentDrawsOnlyVisiblePassages(t *testing.T) {
 	s := newEditorFixture(t, fakeWithLongMinutes())
-	if n := len(screentest.FindAll[*excerpt.Passage](s.Harness)); n > 40 || s.ShowsText("Đoạn 499") {
+	if n := len(screentest.FindAll[*widget.Passage](s.Harness)); n > 40 || s.ShowsText("Đoạn 499") {
 		t.Errorf("%d passages are drawn", n)
 	}
 	s.tap("editor.show")
@@ -349,7 +349,7 @@ func BenchmarkKeystroke(b *testing.B) {
 
 func TestTapPutsCursorWhereItHappened(t *testing.T) {
 	s := newEditorFixture(t, fakeWithMinutesText())
-	for _, p := range screentest.FindAll[*excerpt.Passage](s.Harness) {
+	for _, p := range screentest.FindAll[*widget.Passage](s.Harness) {
 		if p.Text() == chairText {
 			p.Tapped(&fyne.PointEvent{Position: fyne.NewPos(1, 20)})
 		}

@@ -3,8 +3,8 @@ package reportscreen
 import (
 	"testing"
 
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -21,7 +21,7 @@ func TestSecretaryAddsConfiguresAndRemovesADocument(t *testing.T) {
 	press(s, "issuing.add")
 	s.Tap(i18n.T("issuing.add_statistics"))
 	press(s, "common.save")
-	screentest.FindAll[*dropdown.DropDown](s)[0].Tapped(nil) // the issuer
+	screentest.FindAll[*input.DropDown](s)[0].Tapped(nil) // the issuer
 	press(s, "common.save")
 	if all := s.Fake.Official.State.Official; len(all) != 1 || all[0].Settings.Statistics.From == "" || all[0].Settings.Issuing.Symbol != "BC-UBND" {
 		t.Fatalf("documents: %+v", all)

@@ -12,7 +12,6 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/excerpt"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -187,8 +186,8 @@ func (v *editor) buildPassage(p minutes.Passage) fyne.CanvasObject {
 	if p.Style == "table" {
 		text = tableText(text)
 	}
-	var passage *excerpt.Passage
-	passage = excerpt.NewPassage(text, style, note, func() {
+	var passage *widget.Passage
+	passage = widget.NewPassage(text, style, note, func() {
 		v.editPassage(p.ID)
 		if at, tapped := passage.TapPosition(); tapped && v.open != nil && text == p.Text && p.Style != "table" {
 			v.open.field.MoveCursorTo(at)

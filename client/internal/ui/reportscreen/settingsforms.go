@@ -15,9 +15,9 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/issuingform"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -98,18 +98,18 @@ func (a *Area) addOwnText(meetingID string) {
 }
 
 func (a *Area) openOwnTextForm(meetingID string, file session.UploadFile) {
-	var kinds []dropdown.Option
+	var kinds []input.MenuOption
 	for _, kind := range official.AddableKinds() {
-		kinds = append(kinds, dropdown.Option{Label: i18n.T("reports.kind." + string(kind))})
+		kinds = append(kinds, input.MenuOption{Label: i18n.T("reports.kind." + string(kind))})
 	}
-	m, items, audiences := a.Agenda.Meeting(meetingID), []meeting.ItemID{""}, []dropdown.Option{{Label: i18n.T("issuing.whole_meeting")}}
+	m, items, audiences := a.Agenda.Meeting(meetingID), []meeting.ItemID{""}, []input.MenuOption{{Label: i18n.T("issuing.whole_meeting")}}
 	for _, i := range m.Items {
 		if i.Restricted && i.CanReadDocuments && m.Phase == meeting.Closed {
-			items, audiences = append(items, i.ID), append(audiences, dropdown.Option{Label: i18n.T("agenda.item", i.Number), Detail: i.Title})
+			items, audiences = append(items, i.ID), append(audiences, input.MenuOption{Label: i18n.T("agenda.item", i.Number), Detail: i.Title})
 		}
 	}
 	a.openForm(i18n.T("issuing.add"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
-		kind, audience := dropdown.New(i18n.T("issuing.kind"), kinds, -1, nil), dropdown.New(i18n.T("issuing.audience"), audiences, 0, nil)
+		kind, audience := input.NewDropDown(i18n.T("issuing.kind"), kinds, -1, nil), input.NewDropDown(i18n.T("issuing.audience"), audiences, 0, nil)
 		key, subject := uuid.NewString(), f.AddInput(i18n.T("issuing.subject"), "", "", true, official.MaxSubject)
 		f.Save = func() error {
 			if kind.Selected() < 0 {

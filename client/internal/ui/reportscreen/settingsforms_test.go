@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"phonghop/client/internal/feature/officialdocs"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
@@ -48,7 +47,7 @@ func TestAddedTextNeedsItsKind(t *testing.T) {
 	screentest.FindAll[*input.TextField](s)[0].SetText("Giám sát năm 2027")
 	press(s, "common.save")
 	expectText(s, i18n.Refusal("official_no_kind"))
-	screentest.FindAll[*dropdown.DropDown](s)[0].SetSelected(slices.Index(official.AddableKinds(), official.Plan))
+	screentest.FindAll[*input.DropDown](s)[0].SetSelected(slices.Index(official.AddableKinds(), official.Plan))
 	press(s, "common.save")
 	if got := lastTab.doc.Title(); got != "Kế hoạch: Giám sát năm 2027" {
 		t.Errorf("the screen after saving is %q", got)

@@ -11,8 +11,8 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -235,16 +235,16 @@ func (t *tab) buildPicker() fyne.CanvasObject {
 		return widget.Column(0)
 	}
 	rows := t.rows
-	options := make([]dropdown.Option, len(rows))
+	options := make([]input.MenuOption, len(rows))
 	for i, r := range rows {
 		kind := i18n.T("reports.kind." + string(r.Ref.Type))
 		state, _ := listState(r)
-		options[i] = dropdown.Option{Label: kind, Detail: i18n.JoinWithDots(state, r.Subject, r.ItemTitle)}
+		options[i] = input.MenuOption{Label: kind, Detail: i18n.JoinWithDots(state, r.Subject, r.ItemTitle)}
 		if r.ItemNumber != "" {
 			options[i].Label = i18n.JoinWithDots(kind, i18n.T("agenda.item", r.ItemNumber))
 		}
 	}
-	return dropdown.New("", options, t.indexOf(t.doc.ref), func(i int) { t.openInTab(documentKey{t.meetingID, rows[i].Ref}) })
+	return input.NewDropDown("", options, t.indexOf(t.doc.ref), func(i int) { t.openInTab(documentKey{t.meetingID, rows[i].Ref}) })
 }
 
 // listState is like display.OfficialState, but names the pending step of an approved document. A text that nobody has touched is grey.

@@ -13,8 +13,8 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -217,7 +217,7 @@ func (t *tab) buildHead() fyne.CanvasObject {
 
 // issuingField shows a value of the issuing form, and opens that form: another issuer needs its symbol, and another signer a title.
 func (t *tab) issuingField(labelKey, value string) fyne.CanvasObject {
-	field := dropdown.New(i18n.T(labelKey), dropdown.Labels(value), 0, nil)
+	field := input.NewDropDown(i18n.T(labelKey), input.MenuLabels(value), 0, nil)
 	if field.Placeholder = i18n.T("issuer.not_set"); value == "" {
 		field.SetSelected(-1)
 	}

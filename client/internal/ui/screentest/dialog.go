@@ -5,7 +5,6 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -47,7 +46,7 @@ func (s *Harness) Choose(label string, options ...string) {
 // OpenDropDown opens the drop-down with the given label.
 func (s *Harness) OpenDropDown(label string) {
 	s.T.Helper()
-	for _, d := range FindAll[*dropdown.DropDown](s) {
+	for _, d := range FindAll[*input.DropDown](s) {
 		if d.Label() == label {
 			d.Tapped(nil)
 			return

@@ -10,7 +10,6 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/navigation"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/table"
@@ -29,7 +28,7 @@ func (s *Shell) ListPage(h widget.PageHeader, status agenda.Status, scroll *widg
 }
 
 // ShowsTables reports whether lists of records are tables, as they are with a mouse in a wide window.
-func (s *Shell) ShowsTables() bool { return s.navigationForm() == navigation.Sidebar }
+func (s *Shell) ShowsTables() bool { return s.navigationForm() == pane.NavigationSidebar }
 
 // NewRegister returns a register whose rows call open, and can be selected and exported to a file with the given title.
 func (s *Shell) NewRegister(title string, open func(id string)) *table.Register {

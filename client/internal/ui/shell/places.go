@@ -11,7 +11,6 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/navigation"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/widget"
@@ -138,10 +137,10 @@ func (s *Shell) Header(h widget.PageHeader) fyne.CanvasObject {
 }
 
 // IsCompact reports whether the window is too narrow for a rail. The top view is drawn again when this changes.
-func (s *Shell) IsCompact() bool { return s.navigationForm() == navigation.BottomBar }
+func (s *Shell) IsCompact() bool { return s.navigationForm() == pane.NavigationBottomBar }
 
-func (s *Shell) navigationForm() navigation.Form {
-	return navigation.FormFor(s.Window.Canvas().Size().Width, s.prefs.Mouse)
+func (s *Shell) navigationForm() pane.NavigationForm {
+	return pane.NavigationFormFor(s.Window.Canvas().Size().Width, s.prefs.Mouse)
 }
 
 func (s *Shell) showsNavigation() bool {
@@ -152,26 +151,26 @@ func (s *Shell) showsNavigation() bool {
 // helpEntryID is that of the navigation's entry for the help, which is no place: it opens over the page that it explains.
 const helpEntryID = "help"
 
-func (s *Shell) navigationModel() *navigation.Model {
+func (s *Shell) navigationModel() *pane.NavigationModel {
 	if !s.showsNavigation() {
 		return nil
 	}
-	m, name := &navigation.Model{Form: s.frame.form, Size: s.frame.box.Size()}, s.services.Agenda.CurrentUser().Name
-	if m.Office, m.Emblem = s.services.Chair.Office(); m.Form == navigation.Rail {
+	m, name := &pane.NavigationModel{Form: s.frame.form, Size: s.frame.box.Size()}, s.services.Agenda.CurrentUser().Name
+	if m.Office, m.Emblem = s.services.Chair.Office(); m.Form == pane.NavigationRail {
 		name = name[strings.LastIndexByte(name, ' ')+1:] // the given name, by which people are addressed
 	}
-	m.Account = navigation.Entry{Icon: icons.CircleUser, Label: cmp.Or(name, i18n.T("common.settings"))}
-	m.Help = navigation.Entry{ID: helpEntryID, Icon: icons.Info, Label: i18n.T("help.title")}
+	m.Account = pane.NavigationEntry{Icon: icons.CircleUser, Label: cmp.Or(name, i18n.T("common.settings"))}
+	m.Help = pane.NavigationEntry{ID: helpEntryID, Icon: icons.Info, Label: i18n.T("help.title")}
 	for _, p := range s.router.Places() {
-		e := navigation.Entry{ID: string(p.ID), Icon: p.Icon, Label: i18n.T(p.LabelKey), Count: p.Count, HasAlert: p.HasAlert,
+		e := pane.NavigationEntry{ID: string(p.ID), Icon: p.Icon, Label: i18n.T(p.LabelKey), Count: p.Count, HasAlert: p.HasAlert,
 			IsSelected: p.ID == s.CurrentPlace(), IsFrequent: p.ID == PlaceHome || p.ID == PlaceMeetings || p.ID == PlaceTasks}
 		if p.ID != PlaceSearch {
 			m.Entries = append(m.Entries, e)
-		} else if m.Form == navigation.Sidebar {
+		} else if m.Form == pane.NavigationSidebar {
 			if e.Shortcut = "Ctrl K"; fyne.KeyModifierShortcutDefault != fyne.KeyModifierControl {
 				e.Shortcut = "Cmd K"
 			}
-			m.Entries = append([]navigation.Entry{e}, m.Entries...)
+			m.Entries = append([]pane.NavigationEntry{e}, m.Entries...)
 		}
 	}
 	return m
@@ -191,7 +190,7 @@ func (s *Shell) refreshNavigation() {
 		if m == nil {
 			return nil
 		}
-		return navigation.New(*m, s.Window.Canvas(), func(id string) {
+		return pane.NewNavigation(*m, s.Window.Canvas(), func(id string) {
 			switch id {
 			case "":
 				s.router.OpenAccountMenu()
@@ -212,7 +211,7 @@ type frame struct {
 	pane.FillLayout
 	box        *fyne.Container
 	navigation *pane.Component
-	form       navigation.Form
+	form       pane.NavigationForm
 	size       fyne.Size
 	drawnWidth float32
 	onResized  func()
@@ -229,7 +228,7 @@ func (f *frame) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	switch pages, bar, t := objects[0], objects[1], f.form.Thickness(); {
 	case !bar.Visible():
 		render.Place(pages, 0, 0, size.Width, size.Height)
-	case f.form == navigation.BottomBar:
+	case f.form == pane.NavigationBottomBar:
 		render.Place(pages, 0, 0, size.Width, size.Height-t)
 		render.Place(bar, 0, size.Height-t, size.Width, t)
 	default:

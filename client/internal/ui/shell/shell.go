@@ -19,7 +19,6 @@ import (
 	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
-	"phonghop/client/internal/ui/kit/navigation"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/taps"
@@ -197,7 +196,7 @@ func (s *Shell) RoomName() string {
 // Mark returns the office's emblem, or the program's icon.
 func (s *Shell) Mark() fyne.CanvasObject {
 	_, emblem := s.services.Chair.Office()
-	return navigation.NewMark(emblem)
+	return pane.NewProductMark(emblem)
 }
 
 // Download calls pane.Host.Download, and shows an error as a toast. Options.SaveFile must not be nil.

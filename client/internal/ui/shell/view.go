@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/layer"
-	"phonghop/client/internal/ui/kit/navigation"
 	"phonghop/client/internal/ui/kit/pane"
 )
 
@@ -171,7 +170,7 @@ func (s *Shell) onTopViewChanged() {
 
 // onTopPageChanged lets the navigation, the notices and the browser's history follow the stack.
 func (s *Shell) onTopPageChanged() {
-	if s.Options.History != nil || s.noticeSummary.IsShown() || s.navigationForm() == navigation.BottomBar {
+	if s.Options.History != nil || s.noticeSummary.IsShown() || s.navigationForm() == pane.NavigationBottomBar {
 		s.ScheduleUpdate()
 	}
 }

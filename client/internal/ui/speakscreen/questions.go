@@ -8,7 +8,6 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/speakers"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -124,11 +123,11 @@ func (v *questionsPage) openQuestionForm(to device.PersonRow) {
 	objects := []fyne.CanvasObject{widget.NewText(to.FullPosition(), widget.StyleSecondary)}
 	if v.data.View.AsksForOthers {
 		people := slices.DeleteFunc(slices.Clone(v.data.People), func(p device.PersonRow) bool { return p.ID == to.ID })
-		options := make([]dropdown.Option, len(people))
+		options := make([]input.MenuOption, len(people))
 		for i, p := range people {
-			options[i] = dropdown.Option{Label: p.Name, Detail: p.FullPosition()}
+			options[i] = input.MenuOption{Label: p.Name, Detail: p.FullPosition()}
 		}
-		objects = append(objects, dropdown.New(i18n.T("question.asker"), options, -1, func(i int) {
+		objects = append(objects, input.NewDropDown(i18n.T("question.asker"), options, -1, func(i int) {
 			asker = people[i].ID
 			askerError.Hide()
 		}), askerError)

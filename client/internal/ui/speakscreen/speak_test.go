@@ -10,8 +10,8 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/speakers"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
@@ -193,7 +193,7 @@ func TestSecretaryMustSayWhoseQuestionItIs(t *testing.T) {
 		t.Error(problems)
 	}
 	for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
-		if asker, ok := o.(*dropdown.DropDown); ok {
+		if asker, ok := o.(*input.DropDown); ok {
 			asker.OnSelected(1) // the addressee is not offered
 		}
 	}

@@ -10,8 +10,8 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/workday"
 )
@@ -28,7 +28,7 @@ func indexOfPerson(people []device.PersonRow, id meeting.PersonID) int {
 
 // personField selects one of people. selected may be empty.
 func personField(labelKey string, people []device.PersonRow, selected meeting.PersonID, onPicked func(meeting.PersonID)) fyne.CanvasObject {
-	field := dropdown.New(i18n.T(labelKey), display.PersonOptions(people), indexOfPerson(people, selected), func(i int) { onPicked(people[i].ID) })
+	field := input.NewDropDown(i18n.T(labelKey), display.PersonOptions(people), indexOfPerson(people, selected), func(i int) { onPicked(people[i].ID) })
 	field.Placeholder = i18n.T("task.choose_person")
 	return field
 }
@@ -49,8 +49,8 @@ func helpersField(people []device.PersonRow, assignee meeting.PersonID, helpers 
 			listed = append(listed, p)
 		}
 	}
-	return dropdown.NewField(i18n.T("task.helpers"), strings.Join(names, ", "), i18n.T("task.no_helpers"),
-		dropdown.Menu{Options: display.PersonOptions(listed), Selected: selected, Multiple: true, OnClosed: func(chosen []int) {
+	return input.NewDropDownField(i18n.T("task.helpers"), strings.Join(names, ", "), i18n.T("task.no_helpers"),
+		input.Menu{Options: display.PersonOptions(listed), Selected: selected, Multiple: true, OnClosed: func(chosen []int) {
 			if slices.Equal(chosen, selected) {
 				return
 			}
@@ -72,7 +72,7 @@ func (a *Area) dueDateField(dueDate string, onPicked func(dueDate string)) fyne.
 	if dueDate != "" {
 		text = display.FormatDueDate(dueDate)
 	}
-	return dropdown.NewField(i18n.T("task.due_label"), text, i18n.T("task.no_due"), dropdown.Calendar{
+	return input.NewDropDownField(i18n.T("task.due_label"), text, i18n.T("task.no_due"), input.Calendar{
 		Today: parse(a.Tasks.TaskMonthCalendar(time.Time{}).TodayDate), Selected: parse(dueDate), NoPast: true, NoneLabel: i18n.T("task.no_due"),
 		DaysOff: func(first time.Time) []bool { return a.Tasks.TaskMonthCalendar(first).DaysOff },
 		OnPicked: func(day time.Time) {

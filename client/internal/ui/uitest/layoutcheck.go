@@ -179,7 +179,7 @@ func (l *layoutChecker) isExemptFromChecks(o fyne.Widget) bool {
 	if _, ok := o.(*widget.Dialog); ok {
 		return true
 	}
-	return fmt.Sprintf("%T", o) == "*dropdown.popup" || strings.HasPrefix(fmt.Sprintf("%T", o), "*internal") || strings.HasPrefix(fmt.Sprintf("%T", o), "*widget.scroll")
+	return fmt.Sprintf("%T", o) == "*input.popup" || strings.HasPrefix(fmt.Sprintf("%T", o), "*internal") || strings.HasPrefix(fmt.Sprintf("%T", o), "*widget.scroll")
 }
 
 func (l *layoutChecker) checkScroll(s *container.Scroll, box rect, parent *ancestorLayoutContext) {

@@ -56,7 +56,7 @@ func MessageProblems(c fyne.Canvas, show func()) (problems []string) {
 		}
 		for _, control := range after.controls {
 			// A clamped title only shows itself whole, and a layer over a document is as large as the document.
-			isTitle := strings.HasPrefix(control.name, "widget.titleButton") || strings.HasPrefix(control.name, "bar.Title")
+			isTitle := strings.HasPrefix(control.name, "widget.titleButton") || strings.HasPrefix(control.name, "widget.BarTitle")
 			isLayer := control.bounds.bottomRight.Y-control.bounds.topLeft.Y > c.Size().Height/2
 			if !isTitle && !isLayer && !control.bounds.intersect(message).empty() {
 				problems = append(problems, fmt.Sprintf("the message at %v covers %s at %v", message, control.name, control.bounds))

@@ -14,7 +14,6 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -84,7 +83,7 @@ type Ballot struct {
 	lastDrawnModel any
 	timeLeftChip   *widget.Chip
 	turnoutText    *widget.Text
-	choiceButtons  []*ballotbutton.Button
+	choiceButtons  []*widget.BallotButton
 	continueButton *widget.Button
 	countLabel     *widget.Text
 }

@@ -16,7 +16,6 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/theme"
@@ -100,8 +99,8 @@ func assertLayout(t *testing.T, c fyne.Canvas, step string) {
 // assertAnswersInView checks that all answers are whole and equally large.
 func assertAnswersInView(t *testing.T, c fyne.Canvas) {
 	t.Helper()
-	buttons := findAll[*ballotbutton.Button](c)
-	visible := visibleOfKind(c, "ballotbutton.Button")
+	buttons := findAll[*widget.BallotButton](c)
+	visible := visibleOfKind(c, "widget.BallotButton")
 	if len(buttons) == 0 || len(visible) != len(buttons) {
 		t.Fatalf("%d of %d answers are in view", len(visible), len(buttons))
 	}
@@ -348,11 +347,11 @@ func TestSeenEntriesBelongToOneVote(t *testing.T) {
 	atFirst := b.seen.Missing()
 	showNextEntries(t, c)
 	afterTap := b.seen.Missing()
-	before := visibleOfKind(c, "ballotbutton.Button")[1].Text
+	before := visibleOfKind(c, "widget.BallotButton")[1].Text
 
 	v.ReminderCount++
 	switchToView(v)(b)
-	if now := visibleOfKind(c, "ballotbutton.Button")[1].Text; now != before {
+	if now := visibleOfKind(c, "widget.BallotButton")[1].Text; now != before {
 		t.Errorf("a reminder scrolled the list from %q to %q", before, now)
 	}
 

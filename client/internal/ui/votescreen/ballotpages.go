@@ -11,7 +11,6 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -184,9 +183,9 @@ func (b *Ballot) isSingleChoice() bool {
 }
 
 // appearanceOf returns the look of an answer. It is the only source of an answer's colour and icon.
-func (b *Ballot) appearanceOf(c votes.Choice) ballotbutton.Appearance {
+func (b *Ballot) appearanceOf(c votes.Choice) widget.Answer {
 	if b.view.Mode == poll.Secret {
-		return ballotbutton.AppearanceSecret
+		return widget.AnswerSecret
 	}
 	return appearanceOf(c.Side)
 }
@@ -216,9 +215,9 @@ func (b *Ballot) buildChoicePage() ballotsheet.Page {
 	return p
 }
 
-func (b *Ballot) buildChoiceButtons(onTapped func(index int)) []*ballotbutton.Button {
+func (b *Ballot) buildChoiceButtons(onTapped func(index int)) []*widget.BallotButton {
 	for i, c := range b.view.Choices {
-		button := ballotbutton.New(b.appearanceOf(c), translatePhrase(c.Label), c.Position, func() { onTapped(i) })
+		button := widget.NewBallotButton(b.appearanceOf(c), translatePhrase(c.Label), c.Position, func() { onTapped(i) })
 		button.Vote = b.view.VoteRef
 		b.choiceButtons = append(b.choiceButtons, button)
 	}
@@ -236,7 +235,7 @@ func (b *Ballot) buildGradedEntries() []ballotsheet.Graded {
 	for i, c := range v.Choices {
 		entries[i] = ballotsheet.Graded{Name: translatePhrase(c.Label), Position: c.Position}
 		for g, grade := range v.Grades {
-			button := ballotbutton.New(b.appearanceOf(votes.Choice{}), translatePhrase(grade.Label), "", func() {
+			button := widget.NewBallotButton(b.appearanceOf(votes.Choice{}), translatePhrase(grade.Label), "", func() {
 				b.selection[i] = g
 				b.showSelection()
 			})
@@ -336,10 +335,10 @@ func (b *Ballot) buildSecretSelection() fyne.CanvasObject {
 
 // buildOpenSelection shows each selected choice in its colour.
 func (b *Ballot) buildOpenSelection() fyne.CanvasObject {
-	appearance := ballotbutton.AppearancePlain
+	appearance := widget.AnswerPlain
 	switch {
 	case len(b.selection) == 0:
-		appearance = ballotbutton.AppearanceNeutral
+		appearance = widget.AnswerNeutral
 	case b.isSingleChoice() && b.selection[0] < len(b.view.Choices):
 		appearance = b.appearanceOf(b.view.Choices[b.selection[0]])
 	}

@@ -13,7 +13,6 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -325,7 +324,7 @@ func (c *ChairPanel) buildSectionForVoteState(vote votes.VoteRow) []fyne.CanvasO
 
 // buildTurnout shows how many have voted, but never their choices.
 func (c *ChairPanel) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
-	bar := chart.NewResultBar(44, chart.ResultBarSegment{Count: vote.VotedCount, Appearance: ballotbutton.AppearancePlain}, chart.ResultBarSegment{Count: max(vote.VoterCount-vote.VotedCount, 0), IsNonVoters: true})
+	bar := chart.NewResultBar(44, chart.ResultBarSegment{Count: vote.VotedCount, Appearance: widget.AnswerPlain}, chart.ResultBarSegment{Count: max(vote.VoterCount-vote.VotedCount, 0), IsNonVoters: true})
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount), widget.StyleTitle), bar}
 	if vote.Mode == poll.Secret && vote.UserManagesVote { // others are not told
 		out = append(out, widget.NewText(i18n.T("vote.chair.in_box", vote.BallotsReceived), widget.StyleSecondary))

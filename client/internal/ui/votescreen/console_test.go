@@ -14,7 +14,6 @@ import (
 	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -160,7 +159,7 @@ func tapButton(t *testing.T, c fyne.Canvas, key string) {
 			return
 		}
 	}
-	for _, b := range findAll[*ballotbutton.Button](c) {
+	for _, b := range findAll[*widget.BallotButton](c) {
 		if b.LabelText() == i18n.T(key) {
 			b.Tapped(nil)
 			return

@@ -10,8 +10,8 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -31,9 +31,9 @@ func (v *voteForm) document() (d agenda.DocumentRow, ok bool) {
 // documentSection selects the document and the page that the vote is about. It returns nil if the item has no
 // documents.
 func (v *voteForm) documentSection() []fyne.CanvasObject {
-	ids, options := []meeting.DocumentID{""}, dropdown.Labels(i18n.T("vote.desk.no_document"))
+	ids, options := []meeting.DocumentID{""}, input.MenuLabels(i18n.T("vote.desk.no_document"))
 	for _, d := range v.secretaryPanel.item.Documents {
-		ids, options = append(ids, d.ID), append(options, dropdown.Option{Label: d.Title, Detail: i18n.N("agenda.pages", d.PageCount)})
+		ids, options = append(ids, d.ID), append(options, input.MenuOption{Label: d.Title, Detail: i18n.N("agenda.pages", d.PageCount)})
 	}
 	if len(ids) == 1 {
 		return nil
@@ -42,7 +42,7 @@ func (v *voteForm) documentSection() []fyne.CanvasObject {
 	if v.form.IsAboutDraft() {
 		label = i18n.T("vote.desk.draft")
 	}
-	out := []fyne.CanvasObject{dropdown.New(label, options, max(slices.Index(ids, v.form.Document), 0), func(i int) {
+	out := []fyne.CanvasObject{input.NewDropDown(label, options, max(slices.Index(ids, v.form.Document), 0), func(i int) {
 		v.form.Document = ids[i]
 		v.pageNumberField.SetText("")
 		v.rebuild()

@@ -8,8 +8,8 @@ import (
 
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -24,7 +24,7 @@ func (v *voteForm) ruleSection() []fyne.CanvasObject {
 	if !slices.Contains(ids, v.form.Rule) {
 		ids = append(ids, v.form.Rule)
 	}
-	options := make([]dropdown.Option, len(ids))
+	options := make([]input.MenuOption, len(ids))
 	for i, id := range ids {
 		options[i] = v.ruleOption(id)
 	}
@@ -40,7 +40,7 @@ func (v *voteForm) ruleSection() []fyne.CanvasObject {
 
 // ruleOption describes the committee's voting rule with the given ID, including its legal source. For the ID "", it
 // describes the default rule of the vote's template.
-func (v *voteForm) ruleOption(id roster.RuleID) (option dropdown.Option) {
+func (v *voteForm) ruleOption(id roster.RuleID) (option input.MenuOption) {
 	if id == "" {
 		option.Label, option.Detail = i18n.T("vote.desk.rule_of_kind"), translatePhrase(v.form.Template.Threshold())
 		if v.secretaryPanel.view.BodyDoubt != meeting.NoBody { // the law is about the decisions of a body

@@ -10,7 +10,6 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -203,7 +202,7 @@ func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
 		}
 		headField.RebuildIfChanged(command.People, func() fyne.CanvasObject {
 			ids, labels := append([]meeting.PersonID{""}, command.People...), append([]string{i18n.T("vote.chair.no_head_teller")}, names...)
-			return dropdown.New(i18n.T("vote.chair.head_teller"), dropdown.Labels(labels...), head+1, func(i int) { command.Head = ids[i] })
+			return input.NewDropDown(i18n.T("vote.chair.head_teller"), input.MenuLabels(labels...), head+1, func(i int) { command.Head = ids[i] })
 		})
 	}
 	update()

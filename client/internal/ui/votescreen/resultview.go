@@ -8,10 +8,8 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/progress"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/poll"
@@ -104,7 +102,7 @@ func buildOptionCountLines(result votes.VoteResult, largeText bool) []fyne.Canva
 	}
 	var lines []fyne.CanvasObject
 	for _, o := range result.OptionResults {
-		bar := progress.NewBar()
+		bar := widget.NewProgressBar()
 		bar.Set(float32(o.VoteCount)/float32(max(result.BallotCount, 1)), map[bool]fyne.ThemeColorName{true: theme.PositiveColor, false: theme.AbstainColor}[o.Won])
 		head := []fyne.CanvasObject{widget.NewText(o.Label.Render(i18n.T), name)}
 		stretch := 0
@@ -125,12 +123,12 @@ func buildOptionCountLines(result votes.VoteResult, largeText bool) []fyne.Canva
 // buildGradeResultLines shows each person's grades as a bar, with their consequence. On the projector, one legend at
 // the top replaces the per-person labels.
 func buildGradeResultLines(result votes.VoteResult, onProjector bool) []fyne.CanvasObject {
-	tones := []ballotbutton.Appearance{ballotbutton.AppearanceFor, ballotbutton.AppearanceNeutral, ballotbutton.AppearanceAgainst}
-	toneAt := func(g int) ballotbutton.Appearance {
+	tones := []widget.Answer{widget.AnswerFor, widget.AnswerNeutral, widget.AnswerAgainst}
+	toneAt := func(g int) widget.Answer {
 		if len(result.Grades) == len(tones) {
 			return tones[g]
 		}
-		return ballotbutton.AppearancePlain
+		return widget.AnswerPlain
 	}
 	var lines, legend []fyne.CanvasObject
 	for g, grade := range result.Grades {
@@ -187,16 +185,16 @@ func buildVoteOutcomePanel(result votes.VoteResult, largeText bool) fyne.CanvasO
 }
 
 // appearanceOf returns the colour and icon of an answer.
-func appearanceOf(s poll.Side) ballotbutton.Appearance {
+func appearanceOf(s poll.Side) widget.Answer {
 	switch s {
 	case poll.For:
-		return ballotbutton.AppearanceFor
+		return widget.AnswerFor
 	case poll.Against:
-		return ballotbutton.AppearanceAgainst
+		return widget.AnswerAgainst
 	case poll.Neutral:
-		return ballotbutton.AppearanceNeutral
+		return widget.AnswerNeutral
 	}
-	return ballotbutton.AppearancePlain
+	return widget.AnswerPlain
 }
 
 // modeChip says whether a vote is open or secret.

@@ -8,7 +8,6 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -144,7 +143,7 @@ func projectorTurnout(v votes.VoteOnProjector, timeLeft *widget.Text) []fyne.Can
 		label = i18n.JoinWithDots(label, i18n.T("vote.chair.rest_absent", v.AbsentCount))
 	}
 	figures = append(figures, buildLabeledNumberPanel(voted, label, theme.AccentColor, icons.Vote))
-	bar := chart.NewResultBar(40, chart.ResultBarSegment{Count: v.VotedCount, Appearance: ballotbutton.AppearancePlain}, chart.ResultBarSegment{Count: max(v.VoterCount-v.VotedCount, 0), IsNonVoters: true})
+	bar := chart.NewResultBar(40, chart.ResultBarSegment{Count: v.VotedCount, Appearance: widget.AnswerPlain}, chart.ResultBarSegment{Count: max(v.VoterCount-v.VotedCount, 0), IsNonVoters: true})
 	return []fyne.CanvasObject{pane.EqualColumnsOrStack(24, 300, figures...), bar, widget.NewText(v.Threshold.Render(i18n.T), widget.StyleHeading.Colored(theme.SecondaryTextColor))}
 }
 

@@ -12,7 +12,6 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -169,8 +168,8 @@ func labelledChoice(label string, labels []string, chosen int, pick func(i int))
 }
 
 // explainedDropDown returns a drop-down with the detail of the selected option below it.
-func explainedDropDown(label string, options []dropdown.Option, selected int, onSelected func(int)) fyne.CanvasObject {
-	column := widget.Column(4, dropdown.New(label, options, selected, onSelected))
+func explainedDropDown(label string, options []input.MenuOption, selected int, onSelected func(int)) fyne.CanvasObject {
+	column := widget.Column(4, input.NewDropDown(label, options, selected, onSelected))
 	if selected >= 0 && options[selected].Detail != "" {
 		column.Add(widget.NewText(options[selected].Detail, widget.StyleSecondary))
 	}
@@ -179,9 +178,9 @@ func explainedDropDown(label string, options []dropdown.Option, selected int, on
 
 func (v *voteForm) templateSection() fyne.CanvasObject {
 	all := votes.Templates()
-	options := make([]dropdown.Option, len(all))
+	options := make([]input.MenuOption, len(all))
 	for i, t := range all {
-		options[i] = dropdown.Option{Label: i18n.T("vote.template." + string(t)), Detail: translatePhrase(t.Threshold())}
+		options[i] = input.MenuOption{Label: i18n.T("vote.template." + string(t)), Detail: translatePhrase(t.Threshold())}
 		if v.form.Rule != "" && t.AllowsCustomRule() && !t.NamesMajority() {
 			options[i].Detail = "" // the chosen rule sets the majority
 		}

@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
@@ -50,13 +49,13 @@ func pickFromList(t *testing.T, c fyne.Canvas, openerTitle, optionTitle string) 
 // tapCard taps the menu option, drop-down or card that shows the title.
 func tapCard(t *testing.T, c fyne.Canvas, title string) {
 	t.Helper()
-	for _, row := range findAll[*dropdown.MenuRow](c) {
+	for _, row := range findAll[*input.MenuRow](c) {
 		if row.Label() == title {
 			row.OnPress()
 			return
 		}
 	}
-	for _, field := range findAll[*dropdown.DropDown](c) {
+	for _, field := range findAll[*input.DropDown](c) {
 		if field.Text() == title {
 			field.OnPress()
 			return
@@ -235,7 +234,7 @@ func TestNewVoteShowsThreeFields(t *testing.T) {
 	_, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView(), rules: committeeRules()}, lightTheme, tabletSize)
 	tapButton(t, canvas, "vote.desk.add")
 
-	if fields, lists := findAll[*input.TextField](canvas), findAll[*dropdown.DropDown](canvas); len(fields) != 1 || len(lists) != 0 {
+	if fields, lists := findAll[*input.TextField](canvas), findAll[*input.DropDown](canvas); len(fields) != 1 || len(lists) != 0 {
 		t.Errorf("%d text fields and %d drop-downs", len(fields), len(lists))
 	}
 	for key, want := range map[string]bool{

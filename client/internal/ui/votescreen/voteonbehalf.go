@@ -7,7 +7,6 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -22,7 +21,7 @@ import (
 // afterwards: it stays hidden, or it is the last one and may close the vote.
 func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) {
 	leave := func() { c.stack.Back() }
-	var answers []*ballotbutton.Button
+	var answers []*widget.BallotButton
 	remark := input.NewTextArea(i18n.T("vote.for.remark"), "", 3)
 	typed := pane.NewDraft(c.draftStore, "remark/"+opinionDraftStorageKey(vote.VoteRef)+"/"+string(voter.ID), remark)
 	remarks := false
@@ -40,7 +39,7 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 			leave() // errors are shown on the vote's page
 			c.showCommandResult(err)
 		}
-		answers = append(answers, ballotbutton.New(appearanceOf(choice.Side), translatePhrase(choice.Label), "", func() {
+		answers = append(answers, widget.NewBallotButton(appearanceOf(choice.Side), translatePhrase(choice.Label), "", func() {
 			if vote.Mode == poll.NamesShownLive && len(vote.NotYetVoted) > 1 {
 				send()
 				return

@@ -13,7 +13,6 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/section"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -175,24 +174,24 @@ func (s *screen) buildControls() fyne.CanvasObject {
 	s.search = input.NewSearchField("audit.search_hint")
 	s.search.SetText(typed)
 	s.search.OnSubmitted = func(string) { s.reload() }
-	var topics, days []dropdown.Option
+	var topics, days []input.MenuOption
 	for _, t := range s.topics {
-		topics = append(topics, dropdown.Option{Label: i18n.T(t.labelKey)})
+		topics = append(topics, input.MenuOption{Label: i18n.T(t.labelKey)})
 	}
 	for _, p := range periods {
-		days = append(days, dropdown.Option{Label: i18n.T(p.labelKey)})
+		days = append(days, input.MenuOption{Label: i18n.T(p.labelKey)})
 	}
-	ids, people := []string{""}, dropdown.Labels(i18n.T("sign_ins.everybody"))
+	ids, people := []string{""}, input.MenuLabels(i18n.T("sign_ins.everybody"))
 	for _, p := range s.service.People().People {
-		ids, people = append(ids, string(p.ID)), append(people, dropdown.Option{Label: p.Name, Detail: p.FullPosition()})
+		ids, people = append(ids, string(p.ID)), append(people, input.MenuOption{Label: p.Name, Detail: p.FullPosition()})
 	}
 	if !slices.Contains(ids, s.person) {
-		ids, people = append(ids, s.person), append(people, dropdown.Option{Label: cmp.Or(s.name, s.person)})
+		ids, people = append(ids, s.person), append(people, input.MenuOption{Label: cmp.Or(s.name, s.person)})
 	}
 	return widget.WithPadding(10, 8, widget.Row(8, 0, s.search, section.Button("audit.search", icons.Search, s.reload),
-		dropdown.New("", topics, s.topic, func(i int) { s.topic = i; s.reload() }),
-		dropdown.New("", people, slices.Index(ids, s.person), func(i int) { s.person = ids[i]; s.reload() }),
-		dropdown.New("", days, s.period, func(i int) { s.period = i; s.reload() })))
+		input.NewDropDown("", topics, s.topic, func(i int) { s.topic = i; s.reload() }),
+		input.NewDropDown("", people, slices.Index(ids, s.person), func(i int) { s.person = ids[i]; s.reload() }),
+		input.NewDropDown("", days, s.period, func(i int) { s.period = i; s.reload() })))
 }
 
 // fillTable sets the rows, and returns what follows them.

@@ -12,8 +12,8 @@ import (
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/section"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -91,7 +91,7 @@ func TestRecordLeadsToAllRecordsAboutItsDocument(t *testing.T) {
 }
 
 func pick(b harness, filter int, option string) {
-	test.Tap(desktest.FindAll[*dropdown.DropDown](b.Canvas)[filter])
+	test.Tap(desktest.FindAll[*input.DropDown](b.Canvas)[filter])
 	b.PickOption(option)
 }
 
@@ -126,8 +126,8 @@ func TestAdministratorIsOfferedOnlySignIns(t *testing.T) {
 		if got := b.Fake.Requests[1]; got.Query("category") != "sign_in,guessing" || got.Query("person") != "api:a" || !b.ShowsText("Lịch công tác") {
 			t.Errorf("request = %v", got)
 		}
-		test.Tap(desktest.FindAll[*dropdown.DropDown](b.Canvas)[0])
-		if n := len(desktest.FindAll[*dropdown.MenuRow](b.Canvas)); n != 2 {
+		test.Tap(desktest.FindAll[*input.DropDown](b.Canvas)[0])
+		if n := len(desktest.FindAll[*input.MenuRow](b.Canvas)); n != 2 {
 			t.Errorf("%d topics", n)
 		}
 		if b.PickOption(i18n.T("audit.topic.refused")); b.Fake.Requests[2].Query("refused") != "1" {

@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/ui/deskscreen/deskui"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -34,7 +33,7 @@ type contentForm struct {
 	draft                 consultations.Draft
 	title, note, workdays *form.Input
 	leader, chairman      *deskui.PersonDropDown
-	rule                  *dropdown.DropDown
+	rule                  *input.DropDown
 	rules                 []poll.Rule // by option; the first is zero, for the default
 }
 
@@ -51,7 +50,7 @@ func (s *Screen) openContentForm() {
 	}
 	f.leader = deskui.NewPersonDropDown(i18n.T("consultation.leader"), nobody, s.people(), f.draft.Leader)
 	f.chairman = deskui.NewPersonDropDown(i18n.T("consultation.chairman"), nobody, s.people(), f.draft.Chairman)
-	f.rule = dropdown.New(i18n.T("consultation.rule"), dropdown.Labels(""), 0, func(int) {})
+	f.rule = input.NewDropDown(i18n.T("consultation.rule"), input.MenuLabels(""), 0, func(int) {})
 	f.loadRules()
 	f.NonTextControlValues = func() any {
 		return []any{f.TextArea.Text(), f.leader.Selected(), f.chairman.Selected(), f.rule.Selected()}
@@ -92,7 +91,7 @@ func (f *contentForm) buildBodyChoice() []fyne.CanvasObject {
 		f.loadRules()
 	}
 	choose(usual)
-	return []fyne.CanvasObject{dropdown.New(i18n.T("consultation.body"), dropdown.Labels(append(names, i18n.T("consultation.no_body"))...), usual, choose)}
+	return []fyne.CanvasObject{input.NewDropDown(i18n.T("consultation.body"), input.MenuLabels(append(names, i18n.T("consultation.no_body"))...), usual, choose)}
 }
 
 func (f *contentForm) loadRules() {
@@ -105,7 +104,7 @@ func (f *contentForm) loadRules() {
 		}
 		labels = append(labels, label)
 	}
-	f.rule.SetOptions(dropdown.Labels(labels...), max(0, slices.IndexFunc(f.rules, func(r poll.Rule) bool { return r.Set == f.draft.Rule.Set })))
+	f.rule.SetOptions(input.MenuLabels(labels...), max(0, slices.IndexFunc(f.rules, func(r poll.Rule) bool { return r.Set == f.draft.Rule.Set })))
 }
 
 // listMarker matches a number or a bullet before a question. The ballot numbers the questions itself.

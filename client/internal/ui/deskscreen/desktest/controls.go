@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/table"
 )
 
@@ -58,7 +58,7 @@ func (d Driver) TickRows(texts ...string) {
 // OpenDropDown opens the drop-down with the given label.
 func (d Driver) OpenDropDown(label string) {
 	d.T.Helper()
-	for _, x := range FindAll[*dropdown.DropDown](d.Canvas) {
+	for _, x := range FindAll[*input.DropDown](d.Canvas) {
 		if x.Label() == label {
 			test.Tap(x)
 			return
@@ -70,7 +70,7 @@ func (d Driver) OpenDropDown(label string) {
 // PickOption taps an option of the open menu.
 func (d Driver) PickOption(label string) {
 	d.T.Helper()
-	for _, x := range FindAll[*dropdown.MenuRow](d.Canvas) {
+	for _, x := range FindAll[*input.MenuRow](d.Canvas) {
 		if x.Label() == label {
 			test.Tap(x)
 			return

@@ -5,14 +5,14 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/shared/domain/meeting"
 )
 
 // PersonDropDown selects one person or nobody.
 type PersonDropDown struct {
 	// Field is the widget to show.
-	Field *dropdown.DropDown
+	Field *input.DropDown
 	// OnChanged is called after the user has picked another option. It may be nil.
 	OnChanged func()
 
@@ -23,7 +23,7 @@ type PersonDropDown struct {
 // NewPersonDropDown creates a drop-down whose first option, nobodyLabel, selects nobody.
 func NewPersonDropDown(label, nobodyLabel string, people []device.PersonRow, selected meeting.PersonID) *PersonDropDown {
 	d := &PersonDropDown{people: append([]device.PersonRow{{Name: nobodyLabel}}, people...)}
-	d.Field = dropdown.New(label, display.PersonOptions(d.people), 0, func(i int) {
+	d.Field = input.NewDropDown(label, display.PersonOptions(d.people), 0, func(i int) {
 		if d.selected = d.people[i].ID; d.OnChanged != nil {
 			d.OnChanged()
 		}

@@ -5,9 +5,9 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -18,7 +18,7 @@ import (
 // IDDropDown selects one of a list of IDs.
 type IDDropDown[ID comparable] struct {
 	// Field is the widget to show.
-	Field *dropdown.DropDown
+	Field *input.DropDown
 	// OnChanged is called after the user has picked another option. It may be nil.
 	OnChanged func()
 
@@ -26,13 +26,13 @@ type IDDropDown[ID comparable] struct {
 }
 
 // NewIDDropDown creates a drop-down with an option for each ID. It selects the first if selected is not among them.
-func NewIDDropDown[ID comparable](label string, ids []ID, selected ID, option func(ID) dropdown.Option) *IDDropDown[ID] {
+func NewIDDropDown[ID comparable](label string, ids []ID, selected ID, option func(ID) input.MenuOption) *IDDropDown[ID] {
 	d := &IDDropDown[ID]{ids: ids}
-	options := make([]dropdown.Option, len(ids))
+	options := make([]input.MenuOption, len(ids))
 	for i, id := range ids {
 		options[i] = option(id)
 	}
-	d.Field = dropdown.New(label, options, max(0, slices.Index(ids, selected)), func(int) {
+	d.Field = input.NewDropDown(label, options, max(0, slices.Index(ids, selected)), func(int) {
 		if d.OnChanged != nil {
 			d.OnChanged()
 		}
@@ -70,16 +70,16 @@ func NewHonorificDropDown(selected roster.Honorific) *IDDropDown[roster.Honorifi
 	keys := map[roster.Honorific]string{roster.NoHonorific: "units.not_chosen", roster.Sir: "desk.honorific_sir", roster.Madam: "desk.honorific_madam",
 		roster.Comrade: "desk.address_comrade"}
 	return NewIDDropDown(i18n.T("desk.honorific"), []roster.Honorific{roster.NoHonorific, roster.Sir, roster.Madam, roster.Comrade}, selected,
-		func(h roster.Honorific) dropdown.Option { return dropdown.Option{Label: i18n.T(keys[h])} })
+		func(h roster.Honorific) input.MenuOption { return input.MenuOption{Label: i18n.T(keys[h])} })
 }
 
 // UnitOption returns a function that gives the menu option of a unit. The empty ID gets noneLabel.
-func UnitOption(s org.State, noneLabel string) func(org.UnitID) dropdown.Option {
-	return func(id org.UnitID) dropdown.Option {
+func UnitOption(s org.State, noneLabel string) func(org.UnitID) input.MenuOption {
+	return func(id org.UnitID) input.MenuOption {
 		if id == "" {
-			return dropdown.Option{Label: noneLabel}
+			return input.MenuOption{Label: noneLabel}
 		}
-		return dropdown.Option{Label: s.Units[id].Name, Detail: s.PathText(s.Units[id].Parent)}
+		return input.MenuOption{Label: s.Units[id].Name, Detail: s.PathText(s.Units[id].Parent)}
 	}
 }
 

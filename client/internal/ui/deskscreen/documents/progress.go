@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/progress"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 )
@@ -23,11 +22,11 @@ type uploadTracker struct {
 	host     *pane.Host
 	service  MeetingAdmin
 	uploads  []admin.Upload
-	rowsByID map[string]*progress.Row
+	rowsByID map[string]*widget.ProgressRow
 	// fileSizesByUploadID maps an upload ID to the file's size in bytes, if the size is known. It covers all files
 	// queued since the upload list was last empty. totalProgressRow shows the combined progress of these files.
 	fileSizesByUploadID map[string]int64
-	totalProgressRow    *progress.Row
+	totalProgressRow    *widget.ProgressRow
 	// cancelled holds the IDs of the uploads that the user cancelled or dismissed.
 	cancelled []string
 }
@@ -48,7 +47,7 @@ func (u *uploadTracker) update(list []admin.Upload) {
 	for _, x := range u.uploads {
 		under[x.ID] = true
 	}
-	maps.DeleteFunc(u.rowsByID, func(id string, _ *progress.Row) bool { return !under[id] })
+	maps.DeleteFunc(u.rowsByID, func(id string, _ *widget.ProgressRow) bool { return !under[id] })
 	for _, x := range u.uploads {
 		if row, ok := u.rowsByID[x.ID]; ok {
 			u.updateRow(row, x)
@@ -57,7 +56,7 @@ func (u *uploadTracker) update(list []admin.Upload) {
 	u.updateTotalProgress()
 }
 
-func (u *uploadTracker) updateRow(row *progress.Row, upload admin.Upload) {
+func (u *uploadTracker) updateRow(row *widget.ProgressRow, upload admin.Upload) {
 	svc := u.service
 	row.OnCancel = func() { u.cancel(upload.ID) }
 	row.OnRetry = nil
@@ -70,15 +69,15 @@ func (u *uploadTracker) updateRow(row *progress.Row, upload admin.Upload) {
 		if isRetryable(upload.ErrorCode) {
 			row.OnRetry = func() { svc.RetryUpload(upload.ID); u.host.Refresh() }
 		}
-		row.Set(progress.Failed, fraction, i18n.Refusal(upload.ErrorCode))
+		row.Set(widget.Failed, fraction, i18n.Refusal(upload.ErrorCode))
 	case admin.UploadDone:
-		row.Set(progress.Warning, 1, display.UploadWarnings(upload))
+		row.Set(widget.Warning, 1, display.UploadWarnings(upload))
 	case admin.UploadSending:
-		row.Set(progress.Running, fraction, i18n.T("desk.sent_of", i18n.FormatFileSize(upload.SentBytes), i18n.FormatFileSize(max(upload.TotalBytes, upload.SentBytes))))
+		row.Set(widget.Running, fraction, i18n.T("desk.sent_of", i18n.FormatFileSize(upload.SentBytes), i18n.FormatFileSize(max(upload.TotalBytes, upload.SentBytes))))
 	case admin.UploadProcessing:
-		row.Set(progress.Running, 1, i18n.T("desk.reading_file"))
+		row.Set(widget.Running, 1, i18n.T("desk.reading_file"))
 	default:
-		row.Set(progress.Running, 0, i18n.T("desk.upload_waits"))
+		row.Set(widget.Running, 0, i18n.T("desk.upload_waits"))
 	}
 }
 
@@ -129,13 +128,13 @@ func (u *uploadTracker) updateTotalProgress() {
 	done := len(u.fileSizesByUploadID) - len(left)
 	if failed < len(left) {
 		u.totalProgressRow.OnCancel = u.cancelAll
-		u.totalProgressRow.Set(progress.Running, fraction, i18n.T("desk.all_files", done, len(u.fileSizesByUploadID)))
+		u.totalProgressRow.Set(widget.Running, fraction, i18n.T("desk.all_files", done, len(u.fileSizesByUploadID)))
 		return
 	}
 	if slices.ContainsFunc(left, func(x admin.Upload) bool { return isRetryable(x.ErrorCode) }) {
 		u.totalProgressRow.OnRetry = u.retryAll
 	}
-	u.totalProgressRow.Set(progress.Failed, fraction, i18n.T("desk.all_files_failed", done, len(u.fileSizesByUploadID), failed))
+	u.totalProgressRow.Set(widget.Failed, fraction, i18n.T("desk.all_files_failed", done, len(u.fileSizesByUploadID), failed))
 }
 
 // unfinishedOrFailedUploads returns the uploads that have not succeeded yet.
@@ -226,7 +225,7 @@ func (u *uploadTracker) buildProgressRows(item meeting.ItemID) []fyne.CanvasObje
 	for _, x := range list {
 		row, ok := u.rowsByID[x.ID]
 		if !ok {
-			row = progress.NewRow(icons.FileText, x.Name)
+			row = widget.NewProgressRow(icons.FileText, x.Name)
 			u.rowsByID[x.ID] = row
 			u.updateRow(row, x)
 		}

@@ -7,7 +7,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/progress"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
 )
 
@@ -117,7 +117,7 @@ func TestManyUploads(t *testing.T) {
 	}
 	v.Uploads[400].Stage, v.Uploads[400].ErrorCode = admin.UploadFailed, "network"
 	suite.Run(t, v, func(b harness) {
-		if n := len(desktest.FindAll[*progress.Row](b.Canvas)); n != maxUploadRows+1 {
+		if n := len(desktest.FindAll[*widget.ProgressRow](b.Canvas)); n != maxUploadRows+1 {
 			t.Errorf("%d rows are rendered", n)
 		}
 		if _, ok := b.UI.uploads.rowsByID["400"]; !ok {

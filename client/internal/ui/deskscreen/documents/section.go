@@ -16,7 +16,6 @@ import (
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/progress"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	desks "phonghop/shared/domain/secretariat"
@@ -83,8 +82,8 @@ type Section struct {
 // New creates the section for a meeting.
 func New(m *meetingedit.Session, services Services, options Options) *Section {
 	d := &Section{host: m.Host, meeting: m, services: services, options: options, unreadable: map[string]bool{}}
-	d.uploads = &uploadTracker{host: m.Host, service: services.MeetingAdmin, rowsByID: map[string]*progress.Row{}, fileSizesByUploadID: map[string]int64{},
-		totalProgressRow: progress.NewRow(icons.Upload, i18n.T("desk.all_title"))}
+	d.uploads = &uploadTracker{host: m.Host, service: services.MeetingAdmin, rowsByID: map[string]*widget.ProgressRow{}, fileSizesByUploadID: map[string]int64{},
+		totalProgressRow: widget.NewProgressRow(icons.Upload, i18n.T("desk.all_title"))}
 	return d
 }
 

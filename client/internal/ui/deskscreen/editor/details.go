@@ -9,8 +9,8 @@ import (
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/documents"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/sortable"
 	"phonghop/client/internal/ui/kit/widget"
@@ -46,7 +46,7 @@ func (a *agendaView) buildDetails() []fyne.CanvasObject {
 		return append(objects, deskui.TextLineWithIcon(icons.Lock, i18n.T("desk.not_for_you")))
 	}
 	objects = append(objects, a.documents.BuildItemNotices(i.ID)...)
-	for _, field := range []*dropdown.DropDown{a.presenterField(i), a.unitField(i), a.audienceField(i)} {
+	for _, field := range []*input.DropDown{a.presenterField(i), a.unitField(i), a.audienceField(i)} {
 		field.SetEnabled(a.Meeting.View.CanEdit)
 		objects = append(objects, field)
 	}
@@ -64,27 +64,27 @@ func (a *agendaView) detailsHeading(title, rowID string) fyne.CanvasObject {
 	return widget.Row(8, 0, widget.NewText(title, widget.StyleCardTitle), more)
 }
 
-func (ed *Editor) presenterField(i agenda.ItemRow) *dropdown.DropDown {
+func (ed *Editor) presenterField(i agenda.ItemRow) *input.DropDown {
 	who := deskui.NewPersonDropDown(i18n.T("desk.item_presenter"), i18n.T("desk.no_reporter"), ed.Meeting.PresenterOrAudienceCandidates(false), i.ReporterID)
 	who.OnChanged = func() { ed.setPresenter(i.ID, who.Selected()) }
 	return who.Field
 }
 
-func (ed *Editor) unitField(i agenda.ItemRow) *dropdown.DropDown {
+func (ed *Editor) unitField(i agenda.ItemRow) *input.DropDown {
 	units := append([]string{""}, ed.services.RoomAdmin.People().Org.UnitLabels()...)
 	if !slices.Contains(units, i.Unit) {
 		units = append(units, i.Unit)
 	}
-	options := dropdown.Labels(units...)
+	options := input.MenuLabels(units...)
 	options[0].Label = i18n.T("units.not_chosen")
-	return dropdown.New(i18n.T("desk.item_unit"), options, slices.Index(units, i.Unit), func(n int) {
+	return input.NewDropDown(i18n.T("desk.item_unit"), options, slices.Index(units, i.Unit), func(n int) {
 		ed.changeItem(i.ID, func(f *admin.ItemForm) { f.Unit = units[n] })
 	})
 }
 
 // audienceField shows who receives an item. Lifting a restriction takes the form, so that one click cannot reveal an item.
-func (ed *Editor) audienceField(i agenda.ItemRow) *dropdown.DropDown {
-	field := dropdown.New(i18n.T("desk.people"), dropdown.Labels(ed.audienceText(i), i18n.T("desk.audience_choose"), i18n.T("desk.audience_change")), 0, nil)
+func (ed *Editor) audienceField(i agenda.ItemRow) *input.DropDown {
+	field := input.NewDropDown(i18n.T("desk.people"), input.MenuLabels(ed.audienceText(i), i18n.T("desk.audience_choose"), i18n.T("desk.audience_change")), 0, nil)
 	field.OnSelected = func(n int) {
 		if field.SetSelected(0); n == 1 {
 			ed.chooseAudience(i.ID)

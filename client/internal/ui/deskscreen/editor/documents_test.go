@@ -15,7 +15,6 @@ import (
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/progress"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 )
@@ -81,12 +80,12 @@ func TestManageItemDocuments(t *testing.T) {
 func TestRetryUpload(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard("Đề án chuyển đổi số")
-		for _, row := range desktest.FindAll[*progress.Row](b.Canvas) {
+		for _, row := range desktest.FindAll[*widget.ProgressRow](b.Canvas) {
 			row.OnRetry()
 		}
 		b.AssertCalls("retry u3")
 		b.TapCard("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
-		for _, row := range desktest.FindAll[*progress.Row](b.Canvas) {
+		for _, row := range desktest.FindAll[*widget.ProgressRow](b.Canvas) {
 			if row.OnRetry != nil {
 				t.Error("retry is offered for a permanent error")
 			}
@@ -99,11 +98,11 @@ func TestRetryUpload(t *testing.T) {
 func TestUploadProgressReusesRow(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
-		before := desktest.FindAll[*progress.Row](b.Canvas)[0]
+		before := desktest.FindAll[*widget.ProgressRow](b.Canvas)[0]
 		b.Fake.View.Uploads[0].SentBytes = 41_000_000
 		b.Fake.View.Uploads[0].Stage = admin.UploadProcessing
 		b.Host.Refresh()
-		if after := desktest.FindAll[*progress.Row](b.Canvas)[0]; after != before || !b.ShowsText(i18n.T("desk.reading_file")) {
+		if after := desktest.FindAll[*widget.ProgressRow](b.Canvas)[0]; after != before || !b.ShowsText(i18n.T("desk.reading_file")) {
 			t.Error("the row was rebuilt or not updated")
 		}
 	})

@@ -13,9 +13,9 @@ import (
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -34,7 +34,7 @@ type itemFields struct {
 	editor               *Editor
 	form                 *form.Form
 	title, unit, minutes *form.Input
-	kind                 *dropdown.DropDown
+	kind                 *input.DropDown
 	restrictedOption     *form.OptionGroup
 	presenter            *deskui.PersonDropDown
 	audience             []meeting.PersonID
@@ -62,7 +62,7 @@ func newItemFields(ed *Editor, itemID meeting.ItemID, values admin.ItemForm) *it
 	}
 	x.minutes.Validate = validateMinutes
 	deskui.ChooseUnitFromTree(f, x.unit, ed.services.RoomAdmin.People().Org, values.Unit)
-	x.kind = dropdown.New(i18n.T("desk.item_kind"), dropdown.Labels(itemKindLabels()...), max(slices.Index(itemKinds, values.Kind), 0), func(int) { f.ScheduleAutosave() })
+	x.kind = input.NewDropDown(i18n.T("desk.item_kind"), input.MenuLabels(itemKindLabels()...), max(slices.Index(itemKinds, values.Kind), 0), func(int) { f.ScheduleAutosave() })
 	restricted := []int{}
 	if values.Restricted {
 		restricted = append(restricted, 0)
@@ -159,7 +159,7 @@ func (x *itemFields) applyRemoteChanges() {
 // pickAudience opens a menu of the guests or, for a restricted item, of all participants.
 func (x *itemFields) pickAudience() {
 	people := x.editor.Meeting.PresenterOrAudienceCandidates(x.restrictedOption.SelectedIndex() < 0)
-	menu := dropdown.Menu{Options: display.PersonOptions(people), Multiple: true}
+	menu := input.Menu{Options: display.PersonOptions(people), Multiple: true}
 	for n, p := range people {
 		if slices.Contains(x.audience, p.ID) {
 			menu.Selected = append(menu.Selected, n)

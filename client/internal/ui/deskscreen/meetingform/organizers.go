@@ -8,8 +8,8 @@ import (
 
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/shared/domain/meeting"
@@ -53,8 +53,8 @@ func (x *meetingFields) addOrganizerFields(v admin.OrgView, m admin.MeetingForm,
 		m.HostUnit = units[0]
 	}
 	none := i18n.T("units.not_chosen")
-	x.body = deskui.NewIDDropDown(i18n.T("bodies.title"), bodies, m.Body, func(id org.BodyID) dropdown.Option {
-		return dropdown.Option{Label: cmp.Or(structure.Bodies[id].Name, i18n.T("bodies.none_meets"))}
+	x.body = deskui.NewIDDropDown(i18n.T("bodies.title"), bodies, m.Body, func(id org.BodyID) input.MenuOption {
+		return input.MenuOption{Label: cmp.Or(structure.Bodies[id].Name, i18n.T("bodies.none_meets"))}
 	})
 	x.hostUnit = deskui.NewIDDropDown(i18n.T("units.host"), units, m.HostUnit, deskui.UnitOption(structure, none))
 	wasCouncil := structure.Bodies[m.Body].IsCouncil

@@ -4,18 +4,18 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
-func groupOptions(groups []admin.Group) (options []dropdown.Option) {
+func groupOptions(groups []admin.Group) (options []input.MenuOption) {
 	for _, g := range groups {
-		options = append(options, dropdown.Option{Label: g.Name, Detail: i18n.N("desk.audience_count", len(g.Participants))})
+		options = append(options, input.MenuOption{Label: g.Name, Detail: i18n.N("desk.audience_count", len(g.Participants))})
 	}
 	return options
 }
@@ -26,14 +26,14 @@ func (pp *Pages) showGroups(anchor fyne.CanvasObject, add func([]meeting.Partici
 	groups := pp.services.RoomAdmin.Groups()
 	options := groupOptions(groups)
 	if pp.services.RoomAdmin.People().CanEditLists {
-		options = append(options, dropdown.Option{Label: i18n.T("groups.delete")})
+		options = append(options, input.MenuOption{Label: i18n.T("groups.delete")})
 	}
-	dropdown.Menu{Options: options, OnPicked: func(i int) {
+	input.Menu{Options: options, OnPicked: func(i int) {
 		if i < len(groups) {
 			add(groups[i].Participants)
 			return
 		}
-		dropdown.Menu{Options: groupOptions(groups), OnPicked: func(i int) { pp.confirmDeleteGroup(groups[i]) }}.ShowBelow(anchor)
+		input.Menu{Options: groupOptions(groups), OnPicked: func(i int) { pp.confirmDeleteGroup(groups[i]) }}.ShowBelow(anchor)
 	}}.ShowBelow(anchor)
 }
 

@@ -6,8 +6,8 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
@@ -150,7 +150,7 @@ func (l *listTab) buildToolbar() fyne.CanvasObject {
 }
 
 func (l *listTab) showRoles() {
-	dropdown.Menu{Options: rolePresetOptions(), OnPicked: func(i int) { l.setRoles(l.participants(l.table.Selection()), rolePresets[i]) }}.ShowBelow(l.toolbar.Object())
+	input.Menu{Options: rolePresetOptions(), OnPicked: func(i int) { l.setRoles(l.participants(l.table.Selection()), rolePresets[i]) }}.ShowBelow(l.toolbar.Object())
 }
 
 // menu returns the actions for some participants. Without any, it offers to save all of them as a group.

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -34,10 +34,10 @@ var rolePresets = []rolePreset{
 }
 
 // rolePresetOptions returns the presets with their explanations, for a menu.
-func rolePresetOptions() []dropdown.Option {
-	options := make([]dropdown.Option, len(rolePresets))
+func rolePresetOptions() []input.MenuOption {
+	options := make([]input.MenuOption, len(rolePresets))
 	for i, preset := range rolePresets {
-		options[i] = dropdown.Option{Label: i18n.T(preset.labelKey), Detail: i18n.T(preset.helpKey)}
+		options[i] = input.MenuOption{Label: i18n.T(preset.labelKey), Detail: i18n.T(preset.helpKey)}
 	}
 	return options
 }

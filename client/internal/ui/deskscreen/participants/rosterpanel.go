@@ -9,7 +9,6 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -52,7 +51,7 @@ func (pp *Pages) newRosterPanel(onAdding func()) *rosterPanel {
 func (r *rosterPanel) buildAddControls() fyne.CanvasObject {
 	addAs := func(preset int) { r.addToMeeting(r.withPreset(r.table.Selection(), rolePresets[preset])) }
 	other := widget.NewButton(i18n.T("desk.other_role"), widget.ButtonTinted, nil).WithIcon(icons.ChevronDown)
-	other.OnTapped = func() { dropdown.Menu{Options: rolePresetOptions(), OnPicked: addAs}.ShowBelow(other) }
+	other.OnTapped = func() { input.Menu{Options: rolePresetOptions(), OnPicked: addAs}.ShowBelow(other) }
 	member := widget.NewButton(i18n.T(rolePresets[0].labelKey), widget.ButtonTinted, func() { addAs(0) })
 	guest := widget.NewButton(i18n.T(rolePresets[1].labelKey), widget.ButtonTinted, func() { addAs(1) })
 	r.addLabel, r.addButtons = widget.NewText("", widget.StyleStrong), []*widget.Button{member, guest, other}

@@ -13,9 +13,9 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
@@ -267,9 +267,9 @@ func (pp *Pages) addStandIn(f *form.Form, anchor fyne.CanvasObject, absentee mee
 		return
 	}
 	people := append(slices.Clone(found.Candidates), roster.Person{Name: i18n.T("desk.paste_namesake")})
-	menu := dropdown.Menu{OnPicked: func(i int) { use(people[i]) }}
+	menu := input.Menu{OnPicked: func(i int) { use(people[i]) }}
 	for _, c := range people {
-		menu.Options = append(menu.Options, dropdown.Option{Label: c.Name, Detail: c.FullPosition()})
+		menu.Options = append(menu.Options, input.MenuOption{Label: c.Name, Detail: c.FullPosition()})
 	}
 	menu.ShowBelow(anchor)
 }

@@ -8,8 +8,8 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/deskscreen/deskui"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
@@ -56,7 +56,7 @@ func (pp *Pages) OpenInvitedUnits() {
 func (pp *Pages) showUnitsToInvite(anchor fyne.CanvasObject) {
 	structure := pp.services.RoomAdmin.Org().Room.Org
 	units := slices.DeleteFunc(deskui.ActiveUnits(structure, ""), func(id org.UnitID) bool { return pp.meeting.View.InvitedUnits[id].Name != "" })
-	menu := dropdown.Menu{Multiple: true, OnPicked: func(int) {}, OnClosed: func(selected []int) {
+	menu := input.Menu{Multiple: true, OnPicked: func(int) {}, OnClosed: func(selected []int) {
 		var err error
 		for _, i := range selected {
 			err = cmp.Or(err, pp.meeting.Submit(meeting.InviteUnit{Unit: units[i]}))

@@ -11,8 +11,8 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/section"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
@@ -259,7 +259,7 @@ func personIDs(rowIDs []string) []meeting.PersonID {
 
 func (x *rosterPage) chooseUnit(anchor fyne.CanvasObject, rowIDs []string) {
 	units := x.roster().Org.UnitLabels()
-	dropdown.Menu{Options: dropdown.Labels(units...), OnPicked: func(i int) {
+	input.Menu{Options: input.MenuLabels(units...), OnPicked: func(i int) {
 		for _, id := range personIDs(rowIDs) {
 			x.edit(id, func(p *profile) { p.person.Unit = units[i] })
 		}

@@ -6,9 +6,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/workday"
@@ -36,22 +36,22 @@ func calendarPeriod(now time.Time, months, offset int) org.Period {
 func formatPeriod(p org.Period) string { return datefmt.Day(p.From) + " - " + datefmt.Day(p.Until) }
 
 // scopeFilter returns the choice of a body or a hosting unit, or nil if the room has neither.
-func (s *Screen) scopeFilter() *dropdown.DropDown {
+func (s *Screen) scopeFilter() *input.DropDown {
 	structure, period := s.service.Org().Room.Org, s.query.Period
-	options, queries := dropdown.Labels(i18n.T("stats.all")), []protocol.StatisticsQuery{{Period: period}}
+	options, queries := input.MenuLabels(i18n.T("stats.all")), []protocol.StatisticsQuery{{Period: period}}
 	for _, body := range structure.SortedBodies() {
-		options = append(options, dropdown.Option{Label: body.Name})
+		options = append(options, input.MenuOption{Label: body.Name})
 		queries = append(queries, protocol.StatisticsQuery{Period: period, Body: body.ID})
 	}
 	for _, id := range structure.Descendants("") {
 		unit := structure.Units[id]
-		options = append(options, dropdown.Option{Label: unit.Name, Detail: i18n.JoinWithDots(i18n.T("stats.host"), structure.Units[unit.Parent].Name)})
+		options = append(options, input.MenuOption{Label: unit.Name, Detail: i18n.JoinWithDots(i18n.T("stats.host"), structure.Units[unit.Parent].Name)})
 		queries = append(queries, protocol.StatisticsQuery{Period: period, Unit: id})
 	}
 	if len(options) == 1 {
 		return nil
 	}
-	return dropdown.New("", options, slices.Index(queries, s.query), func(i int) {
+	return input.NewDropDown("", options, slices.Index(queries, s.query), func(i int) {
 		s.query = queries[i]
 		s.fetch()
 	})
@@ -59,13 +59,13 @@ func (s *Screen) scopeFilter() *dropdown.DropDown {
 
 func (s *Screen) periodFilter() fyne.CanvasObject {
 	var periods []org.Period
-	var options []dropdown.Option
+	var options []input.MenuOption
 	for _, p := range presetPeriods {
 		period := calendarPeriod(s.host.Now(), p.months, p.offset)
-		periods, options = append(periods, period), append(options, dropdown.Option{Label: i18n.T(p.labelKey), Detail: formatPeriod(period)})
+		periods, options = append(periods, period), append(options, input.MenuOption{Label: i18n.T(p.labelKey), Detail: formatPeriod(period)})
 	}
-	options = append(options, dropdown.Option{Label: i18n.T("stats.other_period")})
-	field := dropdown.New("", options, slices.Index(periods, s.query.Period), func(i int) {
+	options = append(options, input.MenuOption{Label: i18n.T("stats.other_period")})
+	field := input.NewDropDown("", options, slices.Index(periods, s.query.Period), func(i int) {
 		if i == len(periods) {
 			s.redraw() // restores the selection, in case the user leaves the form
 			s.openPeriodForm()

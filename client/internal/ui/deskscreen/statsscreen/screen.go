@@ -7,8 +7,8 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
@@ -172,7 +172,7 @@ func (s *Screen) tablePanel(f *protocol.Statistics) fyne.CanvasObject {
 
 func (s *Screen) exportButton() (export *widget.Button) {
 	export = widget.NewButton(i18n.T("stats.export"), widget.ButtonTinted, func() {
-		dropdown.Menu{Options: dropdown.Labels(i18n.T("stats.xlsx"), i18n.T("stats.pdf"), i18n.T("stats.docx")),
+		input.Menu{Options: input.MenuLabels(i18n.T("stats.xlsx"), i18n.T("stats.pdf"), i18n.T("stats.docx")),
 			OnPicked: func(i int) { s.save([]string{"xlsx", "pdf", "docx"}[i]) }}.ShowBelow(export)
 	}).WithIcon(icons.Download)
 	return export

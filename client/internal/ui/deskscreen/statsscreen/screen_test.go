@@ -11,8 +11,8 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/deskscreen/desktest"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -77,7 +77,7 @@ func showTab(tab int) func(harness) {
 
 // pick chooses an option of the drop-down that shows a text.
 func pick(b harness, shown, option string) {
-	for _, d := range desktest.FindAll[*dropdown.DropDown](b.Canvas) {
+	for _, d := range desktest.FindAll[*input.DropDown](b.Canvas) {
 		if d.Text() == shown {
 			d.OnPress()
 		}
@@ -134,7 +134,7 @@ func TestOwnPeriodIsValidated(t *testing.T) {
 		if q := b.Fake.Requests; len(q) != 2 || q[1].Query("from") != "2026-03-15" || q[1].Query("until") != "2026-06-30" {
 			t.Fatalf("queries: %+v", q)
 		}
-		if got := desktest.FindAll[*dropdown.DropDown](b.Canvas)[0].Text(); got != "15/03/2026 - 30/06/2026" {
+		if got := desktest.FindAll[*input.DropDown](b.Canvas)[0].Text(); got != "15/03/2026 - 30/06/2026" {
 			t.Errorf("the period reads %q", got)
 		}
 	})

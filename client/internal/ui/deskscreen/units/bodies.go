@@ -11,9 +11,9 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/section"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -117,7 +117,7 @@ func (up *Pages) editMembership(v admin.OrgView, id org.BodyID, m org.Membership
 	name := cmp.Or(v.Room.People[m.Person].Name, i18n.T("desk.not_in_roster"))
 	f := form.New(up.host, "member", string(id), string(m.Person), string(m.From))
 	role := deskui.NewIDDropDown(i18n.T("desk.column_role"), []org.Role{org.Chairman, org.ViceChairman, org.OrdinaryMember}, m.Role,
-		func(r org.Role) dropdown.Option { return dropdown.Option{Label: i18n.T(roleKeys[r])} })
+		func(r org.Role) input.MenuOption { return input.MenuOption{Label: i18n.T(roleKeys[r])} })
 	dates, readPeriod := addPeriodInputs(f, m.Period)
 	replace := func(with ...org.Membership) org.Change {
 		return up.changeBody(id, func(b *org.Body) {

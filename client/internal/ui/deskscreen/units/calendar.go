@@ -13,8 +13,8 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/section"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -108,13 +108,13 @@ func (c *calendar) filters(structure org.State) fyne.CanvasObject {
 		}
 	}
 	role := deskui.NewIDDropDown(i18n.T("units.role"), []protocol.UnitRole{"", protocol.UnitHosts, protocol.UnitAttends, protocol.UnitPrepares}, c.role,
-		func(r protocol.UnitRole) dropdown.Option { return dropdown.Option{Label: i18n.T(unitRoleKeys[r])} })
+		func(r protocol.UnitRole) input.MenuOption { return input.MenuOption{Label: i18n.T(unitRoleKeys[r])} })
 	body := deskui.NewIDDropDown(i18n.T("bodies.title"), bodies, c.body,
-		func(id org.BodyID) dropdown.Option {
-			return dropdown.Option{Label: cmp.Or(structure.Bodies[id].Name, i18n.T("units.all"))}
+		func(id org.BodyID) input.MenuOption {
+			return input.MenuOption{Label: cmp.Or(structure.Bodies[id].Name, i18n.T("units.all"))}
 		})
 	phase := deskui.NewIDDropDown(i18n.T("schedule.state"), phaseKeys, c.phaseKey,
-		func(key string) dropdown.Option { return dropdown.Option{Label: i18n.T(cmp.Or(key, "units.all"))} })
+		func(key string) input.MenuOption { return input.MenuOption{Label: i18n.T(cmp.Or(key, "units.all"))} })
 	body.OnChanged = func() {
 		c.body, c.phaseKey = body.Selected(), phase.Selected()
 		c.rebuild()

@@ -14,9 +14,9 @@ import (
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/issuingform"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -120,8 +120,8 @@ func onlyHolder(people []device.PersonRow, title *regexp.Regexp) meeting.PersonI
 func (up *Pages) OpenSetup() {
 	v, f := up.service.Org(), form.New(up.host, "office")
 	level := deskui.NewIDDropDown(i18n.T("setup.level"), official.Levels(), official.Commune,
-		func(l official.Level) dropdown.Option {
-			return dropdown.Option{Label: i18n.T("setup.level." + string(l))}
+		func(l official.Level) input.MenuOption {
+			return input.MenuOption{Label: i18n.T("setup.level." + string(l))}
 		})
 	place := f.AddInput(i18n.T("setup.place"), i18n.T("setup.place_hint"), "", true, roster.MaxName)
 	place.Field.OnChanged = func(string) {

@@ -9,7 +9,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -64,7 +63,7 @@ func describeByType(w fyne.Widget) Description {
 		return Description{Role: RoleButton, Name: cmp.Or(w.Label(), iconName(w.Icon()))}
 	case *widget.IconButton:
 		return describeIconButton(w)
-	case *ballotbutton.Button:
+	case *widget.BallotButton:
 		return describeBallotButton(w)
 	case *widget.Card:
 		return describeCard(w.Data())
@@ -77,7 +76,7 @@ func describeByType(w fyne.Widget) Description {
 	return Description{}
 }
 
-func describeBallotButton(b *ballotbutton.Button) Description {
+func describeBallotButton(b *widget.BallotButton) Description {
 	d := Description{Role: RoleButton}
 	if b.IsListRow() {
 		d.Pressed = ToggleOf(b.Selected())

@@ -5,7 +5,6 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	fynewidget "fyne.io/fyne/v2/widget"
 
-	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
@@ -15,7 +14,7 @@ import (
 // ResultBarSegment is one part of a ResultBar.
 type ResultBarSegment struct {
 	Count      int
-	Appearance ballotbutton.Appearance
+	Appearance widget.Answer
 	// IsNonVoters marks the segment for members who did not vote: a neutral background and no icon.
 	IsNonVoters bool
 }

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/text"
 )
@@ -107,7 +107,7 @@ func (f *Form) ConfigureAsDateInput(in *Input) {
 		if d, ok := ParseDate(in.Value(), f.Now()); ok {
 			selected = d.AtMinuteOfDay(12 * 60)
 		}
-		dropdown.Calendar{Today: f.Now().Local(), Selected: selected, OnPicked: func(day time.Time) {
+		input.Calendar{Today: f.Now().Local(), Selected: selected, OnPicked: func(day time.Time) {
 			in.Field.SetTextAndMoveToEnd(FormatDate(day))
 		}}.ShowBelow(in.Field)
 	})
@@ -129,13 +129,13 @@ func (f *Form) ConfigureAsTimeInput(in *Input) {
 	format := func(minutes int) string { return fmt.Sprintf("%02d:%02d", minutes/60, minutes%60) }
 	in.Validate = ValidateTimeOfDay
 	in.Field.SetPicker(icons.Clock, func() {
-		menu := dropdown.Menu{NoSearch: true, OnPicked: func(i int) { in.Field.SetTextAndMoveToEnd(format(first + i*step)) }}
+		menu := input.Menu{NoSearch: true, OnPicked: func(i int) { in.Field.SetTextAndMoveToEnd(format(first + i*step)) }}
 		current, _ := ParseTimeOfDay(in.Value())
 		for minutes := first; minutes <= last; minutes += step {
 			if minutes == current {
 				menu.Selected = []int{len(menu.Options)}
 			}
-			menu.Options = append(menu.Options, dropdown.Option{Label: format(minutes)})
+			menu.Options = append(menu.Options, input.MenuOption{Label: format(minutes)})
 		}
 		menu.ShowBelow(in.Field)
 	})

@@ -6,7 +6,6 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
@@ -92,11 +91,11 @@ func (t *Table) placeEditor(g *geometry) []fyne.CanvasObject {
 // openOptions shows the drop-down of the cell under the cursor.
 func (t *Table) openOptions(c placedCell) {
 	render.Place(t.menuAnchor, c.x, t.geometryFor(t.Size().Width).rowTops[t.cursorRow]+c.y, c.width, c.height)
-	options := dropdown.Labels(c.Options...)
+	options := input.MenuLabels(c.Options...)
 	for i, detail := range c.OptionDetails {
 		options[i].Detail = detail
 	}
-	dropdown.Menu{Options: options, Selected: []int{slices.Index(c.Options, c.Text)}, OnPicked: c.OnChoose}.ShowBelow(t.menuAnchor)
+	input.Menu{Options: options, Selected: []int{slices.Index(c.Options, c.Text)}, OnPicked: c.OnChoose}.ShowBelow(t.menuAnchor)
 }
 
 // CommitEdit saves the text of an open editor, and reports whether no editor is open afterwards. Call it before acting

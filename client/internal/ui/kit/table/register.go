@@ -12,7 +12,6 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -181,8 +180,8 @@ func (r *Register) buildControls(options [][]string) fyne.CanvasObject {
 		if texts == nil {
 			continue
 		}
-		labels := dropdown.Labels(append([]string{i18n.T("table.all", r.Table.columns[column].Title)}, texts...)...)
-		row.Add(dropdown.New("", labels, slices.Index(texts, r.filters[column])+1, func(i int) {
+		labels := input.MenuLabels(append([]string{i18n.T("table.all", r.Table.columns[column].Title)}, texts...)...)
+		row.Add(input.NewDropDown("", labels, slices.Index(texts, r.filters[column])+1, func(i int) {
 			r.SetFilter(column, append([]string{""}, texts...)[i])
 		}))
 	}

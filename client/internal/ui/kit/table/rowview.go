@@ -6,7 +6,6 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/kit/progress"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -286,7 +285,7 @@ func (p *painter) chip(c placedCell, x, width float32) fyne.ThemeColorName {
 }
 
 func (p *painter) bar(fraction, x, middle, width float32) {
-	b := nextObject(p, progress.NewBar)
+	b := nextObject(p, widget.NewProgressBar)
 	b.Set(fraction, theme.AccentColor)
 	render.Place(b, x, middle-b.MinSize().Height/2, width, b.MinSize().Height)
 }

@@ -11,7 +11,6 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/taps"
 	"phonghop/client/internal/ui/kit/theme"
@@ -121,7 +120,7 @@ func TestSecondHalfDoesNothingToWhatTheFirstChanged(t *testing.T) {
 			f.show(f.button("first", func() { f.put(f.button("first")) }))
 		},
 		"a ballot": func(f *fixture) {
-			f.show(f.button("first", func() { f.put(ballotbutton.New(ballotbutton.AppearanceFor, "for", "", f.action("for"))) }))
+			f.show(f.button("first", func() { f.put(widget.NewBallotButton(widget.AnswerFor, "for", "", f.action("for"))) }))
 		},
 		"a change that is still to come":             func(f *fixture) { f.show(f.button("first", taps.ExpectChange)) },
 		"a guarded button before the server answers": func(f *fixture) { f.show(f.button("first").WithDoubleTapGuard()) },
@@ -178,7 +177,7 @@ func TestSecondHalfDoesNothingToWhatTheServerChanged(t *testing.T) {
 func TestTapOnOneBallotDoesNotAnswerTheNext(t *testing.T) {
 	run(t, "the same answers", func(f *fixture) {
 		answer := func(vote string) fyne.CanvasObject {
-			b := ballotbutton.New(ballotbutton.AppearanceFor, "for", "", f.action(vote))
+			b := widget.NewBallotButton(widget.AnswerFor, "for", "", f.action(vote))
 			b.Vote = vote
 			return b
 		}

@@ -4,12 +4,11 @@ import (
 	"sync"
 
 	"phonghop/client/internal/platform/pointer"
-	"phonghop/client/internal/ui/kit/inertia"
 )
 
 // BrowserPointers returns the listener for the browser's pointer events. It starts listening on first use and
 // continues for the lifetime of the web page.
-var BrowserPointers = sync.OnceValue(func() *pointer.Browser { return pointer.ListenToBrowser(inertia.StopAt) })
+var BrowserPointers = sync.OnceValue(func() *pointer.Browser { return pointer.ListenToBrowser(StopInertiaAt) })
 
 // ListenToBrowserPointers starts listening to browser pointer events. Call it once at startup, so that touches work on
 // buttons and lists from the beginning.

@@ -14,7 +14,6 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/progress"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -70,14 +69,14 @@ const longTitle = "Tờ trình về việc ban hành Nghị quyết quy định 
 
 func rowsGallery() fyne.CanvasObject {
 	tap := func() {}
-	failed := progress.NewRow(icons.FileText, "Phụ lục 2 Danh mục công trình.pdf")
+	failed := widget.NewProgressRow(icons.FileText, "Phụ lục 2 Danh mục công trình.pdf")
 	failed.OnRetry = tap
-	failed.Set(progress.Failed, 0, i18n.Refusal("pdf_encrypted"))
-	running := progress.NewRow(icons.FileText, "TTr-12 Nội dung trình Hội đồng nhân dân.pdf")
+	failed.Set(widget.Failed, 0, i18n.Refusal("pdf_encrypted"))
+	running := widget.NewProgressRow(icons.FileText, "TTr-12 Nội dung trình Hội đồng nhân dân.pdf")
 	running.OnCancel = tap
-	running.Set(progress.Running, 0.62, sampleText("Đang xử lý, trang 17/27", "Processing, page 17 of 27"))
-	done := progress.NewRow(icons.FileText, "Báo cáo kinh tế - xã hội.pdf")
-	done.Set(progress.Done, 1, i18n.T("desk.pages_size", 64, i18n.FormatFileSize(4_200_000)))
+	running.Set(widget.Running, 0.62, sampleText("Đang xử lý, trang 17/27", "Processing, page 17 of 27"))
+	done := widget.NewProgressRow(icons.FileText, "Báo cáo kinh tế - xã hội.pdf")
+	done.Set(widget.Done, 1, i18n.T("desk.pages_size", 64, i18n.FormatFileSize(4_200_000)))
 	return widget.NewScroll(widget.Column(0,
 		widget.NewTopBar(i18n.T("agenda.title"), tap, "Phiên họp thường kỳ tháng 11",
 			widget.NewChip(i18n.T("meetings.open"), widget.ChipPositive),
@@ -166,7 +165,7 @@ func controlsGallery() fyne.CanvasObject {
 		pad.TypedRune(r)
 	}
 	pad.SetMessage(i18n.Refusal("wrong_pin"), true)
-	bar := progress.NewBar()
+	bar := widget.NewProgressBar()
 	bar.Set(0.89, theme.PositiveColor)
 	return widget.NewScroll(widget.WithPadding(20, 20, widget.Column(18,
 		widget.NewText(i18n.T("join.title"), widget.StyleTitle),

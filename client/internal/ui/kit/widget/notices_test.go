@@ -11,7 +11,6 @@ import (
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/ui/kit/navigation"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/uitest"
 
@@ -88,22 +87,22 @@ func TestDoubleClickLeavesItsMenuOpen(t *testing.T) {
 }
 
 func TestGalleryPage(t *testing.T) {
-	entries := []navigation.Entry{{Icon: icons.House, Label: "Trang chủ", Count: 3, IsFrequent: true},
+	entries := []pane.NavigationEntry{{Icon: icons.House, Label: "Trang chủ", Count: 3, IsFrequent: true},
 		{Icon: icons.Calendar, Label: "Phiên họp", IsSelected: true, IsFrequent: true}, {Icon: icons.Library, Label: "Thư viện"}}
-	for name, form := range map[string]navigation.Form{"rail": navigation.Rail, "sidebar": navigation.Sidebar, "phone": navigation.BottomBar} {
+	for name, form := range map[string]pane.NavigationForm{"rail": pane.NavigationRail, "sidebar": pane.NavigationSidebar, "phone": pane.NavigationBottomBar} {
 		size := fyne.NewSize(1024, 480)
-		if form == navigation.BottomBar {
+		if form == pane.NavigationBottomBar {
 			size.Width = 360
 		}
 		var toast *widget.Toast
-		c := showInWindow(t, theme.Options{Mode: theme.Light, Mouse: form == navigation.Sidebar}, size, func(c fyne.Canvas) fyne.CanvasObject {
+		c := showInWindow(t, theme.Options{Mode: theme.Light, Mouse: form == pane.NavigationSidebar}, size, func(c fyne.Canvas) fyne.CanvasObject {
 			header := widget.PageHeader{Title: "Phiên họp thường kỳ tháng 12", Subtitle: "Thứ Hai, 28/12/2026", Menu: make([]widget.MenuItem, 1),
 				Actions: []fyne.CanvasObject{widget.NewButton("Tôi có mặt", widget.ButtonFilled, nil)},
-				Tabs:    []string{"Chương trình", "Thành phần"}, IsCompact: form == navigation.BottomBar}.Build(c)
-			bar := navigation.New(navigation.Model{Form: form, Size: size, Office: "UBND thành phố Hải Lam", Entries: entries,
-				Account: navigation.Entry{Icon: icons.CircleUser, Label: "Thước"}}, c, nil)
+				Tabs:    []string{"Chương trình", "Thành phần"}, IsCompact: form == pane.NavigationBottomBar}.Build(c)
+			bar := pane.NewNavigation(pane.NavigationModel{Form: form, Size: size, Office: "UBND thành phố Hải Lam", Entries: entries,
+				Account: pane.NavigationEntry{Icon: icons.CircleUser, Label: "Thước"}}, c, nil)
 			page := widget.NewTopMiddleBottomLayout(header, widget.Column(0), bar)
-			if form != navigation.BottomBar {
+			if form != pane.NavigationBottomBar {
 				page = container.NewBorder(nil, nil, container.NewGridWrap(fyne.NewSize(form.Thickness(), size.Height), bar), nil, widget.Column(0, header))
 			}
 			toast = widget.NewToast(page)

@@ -6,7 +6,6 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
-	"phonghop/client/internal/ui/kit/inertia"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
@@ -33,7 +32,7 @@ func NewScroll(content fyne.CanvasObject) *Scroll {
 
 // SetContentAndScrollToTop replaces the content and scrolls to the top.
 func (s *Scroll) SetContentAndScrollToTop(content fyne.CanvasObject) {
-	inertia.Stop(s)
+	StopInertia(s)
 	s.column = content
 	s.Content = container.New(&scrollContentLayout{scroll: s, width: s.Size().Width}, content)
 	s.Offset = fyne.NewPos(0, 0)
@@ -57,7 +56,7 @@ func (s *Scroll) Reset() {
 
 // ScrollIntoView scrolls the minimum distance that makes o visible, with a small margin.
 func (s *Scroll) ScrollIntoView(o fyne.CanvasObject) {
-	inertia.Stop(s)
+	StopInertia(s)
 	above, below := s.distanceOutsideViewport(o)
 	switch {
 	case above > 0:
@@ -117,7 +116,7 @@ func (s *Scroll) Resize(size fyne.Size) {
 func (s *Scroll) Scrolled(e *fyne.ScrollEvent) {
 	if render.NoteInput(); !e.AbsolutePosition.IsZero() {
 		HideTooltip()
-		e = &fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, inertia.WheelDistance(runtime.GOOS, e.Scrolled.DY))}
+		e = &fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, WheelDistance(runtime.GOOS, e.Scrolled.DY))}
 	}
 	s.Scroll.Scrolled(e)
 }
@@ -171,5 +170,5 @@ func (l *scrollContentLayout) Layout(objects []fyne.CanvasObject, size fyne.Size
 // A touch on the list stops it without pressing anything.
 func StartInertialScroll(list fyne.CanvasObject, scrollBy func(float32) bool) {
 	_, v := pointerVelocityAtRelease()
-	inertia.Start(list, v, scrollBy)
+	StartInertia(list, v, scrollBy)
 }

@@ -9,7 +9,6 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/ui/kit/inertia"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -22,7 +21,7 @@ func TestWheelNotchScrollsThreeRows(t *testing.T) {
 		{"linux", -25, -3 * 34}, {"windows", 2.5, 10.2}, {"windows", 12 * 125 * 25, 12 * 3 * 34},
 		{"js", -200, -100}, {"js", 0.8, 4}, {"js", 10, 5}, {"darwin", 7, 7},
 	} {
-		if got := inertia.WheelDistance(c.goos, c.reported); math.Abs(float64(got-c.want)) > 0.01 {
+		if got := WheelDistance(c.goos, c.reported); math.Abs(float64(got-c.want)) > 0.01 {
 			t.Errorf("%s reports %v: scrolled by %v, want %v", c.goos, c.reported, got, c.want)
 		}
 	}
@@ -32,7 +31,7 @@ func TestWheelNotchScrollsThreeRows(t *testing.T) {
 	test.NewTempWindow(t, s).Resize(fyne.NewSize(300, 300))
 	s.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -25)})
 	s.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -25), PointEvent: fyne.PointEvent{AbsolutePosition: fyne.NewPos(9, 9)}})
-	if want := 25 + inertia.WheelDistance(runtime.GOOS, 25); s.Offset.Y != want {
+	if want := 25 + WheelDistance(runtime.GOOS, 25); s.Offset.Y != want {
 		t.Errorf("the program and then the wheel scrolled to %v, want %v", s.Offset.Y, want)
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
-	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -27,22 +26,22 @@ const maxAnswersInRow = 5
 type Answers struct {
 	kind    answersKind
 	entries []fyne.CanvasObject      // a button, or a graded person with its buttons
-	buttons [][]*ballotbutton.Button // of each entry
+	buttons [][]*widget.BallotButton // of each entry
 	box     *fyne.Container
 	grid    grid
 }
 
 // OneOf returns answers of which one tap chooses one.
-func OneOf(buttons []*ballotbutton.Button) *Answers { return ofButtons(oneOf, buttons) }
+func OneOf(buttons []*widget.BallotButton) *Answers { return ofButtons(oneOf, buttons) }
 
 // List returns answers that the voter checks, before going on with a button.
-func List(buttons []*ballotbutton.Button) *Answers { return ofButtons(list, buttons) }
+func List(buttons []*widget.BallotButton) *Answers { return ofButtons(list, buttons) }
 
-func ofButtons(kind answersKind, buttons []*ballotbutton.Button) *Answers {
+func ofButtons(kind answersKind, buttons []*widget.BallotButton) *Answers {
 	a := &Answers{kind: kind}
 	for _, button := range buttons {
 		a.entries = append(a.entries, button)
-		a.buttons = append(a.buttons, []*ballotbutton.Button{button})
+		a.buttons = append(a.buttons, []*widget.BallotButton{button})
 	}
 	a.box = &fyne.Container{Layout: &a.grid, Objects: a.entries}
 	return a
@@ -51,7 +50,7 @@ func ofButtons(kind answersKind, buttons []*ballotbutton.Button) *Answers {
 // Graded is a person, or a matter, with one button for each grade.
 type Graded struct {
 	Name, Position string
-	Buttons        []*ballotbutton.Button
+	Buttons        []*widget.BallotButton
 }
 
 // Grades returns answers in which each entry gets a grade.
@@ -82,8 +81,8 @@ func (a *Answers) onFocus(f func(entry int, button fyne.CanvasObject)) {
 func (a *Answers) isList() bool { return a.kind != oneOf || len(a.entries) > maxAnswersInRow }
 
 // arrangeToFit looks for equal cells of a density that show all entries within room. It returns their height.
-func (a *Answers) arrangeToFit(density ballotbutton.Density, width, room float32) (height float32, fits bool) {
-	shape := ballotbutton.Shape{Density: density, IsListRow: a.isList()}
+func (a *Answers) arrangeToFit(density widget.BallotDensity, width, room float32) (height float32, fits bool) {
+	shape := widget.BallotShape{Density: density, IsListRow: a.isList()}
 	for _, columns := range a.columnCounts() {
 		g := grid{shape: shape, columns: columns}
 		rows := float32((len(a.entries) + columns - 1) / columns)
@@ -103,9 +102,9 @@ func (a *Answers) arrangeToFit(density ballotbutton.Density, width, room float32
 
 // arrangeToScroll makes the entries a list of one column, and returns its height.
 func (a *Answers) arrangeToScroll(f frame) float32 {
-	g := grid{shape: ballotbutton.Shape{Density: ballotbutton.Compact, IsListRow: true}, columns: 1}
+	g := grid{shape: widget.BallotShape{Density: widget.BallotCompact, IsListRow: true}, columns: 1}
 	if f.isCramped {
-		g.shape.Density = ballotbutton.Tight
+		g.shape.Density = widget.BallotTight
 	}
 	a.setGrid(g)
 	return a.grid.HeightFor(a.entries, f.width+2*ringMargin)
@@ -127,10 +126,10 @@ func (a *Answers) labelsFit(g grid, width float32) bool {
 	return g.columns == 1 || labelsFit(slices.Concat(a.buttons...), g.shape, g.cellWidth(width))
 }
 
-func labelsFit(buttons []*ballotbutton.Button, shape ballotbutton.Shape, width float32) bool {
-	return !slices.ContainsFunc(buttons, func(b *ballotbutton.Button) bool {
+func labelsFit(buttons []*widget.BallotButton, shape widget.BallotShape, width float32) bool {
+	return !slices.ContainsFunc(buttons, func(b *widget.BallotButton) bool {
 		wholeWords, oneLine := b.WidthsIn(shape)
-		return wholeWords > width || oneLine > width && shape.Density == ballotbutton.Roomy
+		return wholeWords > width || oneLine > width && shape.Density == widget.BallotRoomy
 	})
 }
 
@@ -145,7 +144,7 @@ func entryHeight(entry fyne.CanvasObject, g grid, width float32) float32 {
 	if box, isGraded := entry.(*fyne.Container); isGraded {
 		return box.Layout.(*gradedLayout).arrange(box.Objects[0], g, width, func(fyne.CanvasObject, float32, float32, float32, float32) {})
 	}
-	return entry.(*ballotbutton.Button).HeightIn(g.shape, width)
+	return entry.(*widget.BallotButton).HeightIn(g.shape, width)
 }
 
 func (a *Answers) setGrid(g grid) {
@@ -157,7 +156,7 @@ func (a *Answers) setGrid(g grid) {
 
 // grid is the layout of the entries. It keeps ringMargin free on all sides.
 type grid struct {
-	shape      ballotbutton.Shape
+	shape      widget.BallotShape
 	columns    int     // 0 until the sheet has a size
 	cellHeight float32 // 0 in a list that scrolls, where each entry has its own height
 
@@ -166,7 +165,7 @@ type grid struct {
 }
 
 func (g *grid) gap() float32 {
-	if g.shape.Density == ballotbutton.Tight {
+	if g.shape.Density == widget.BallotTight {
 		return crampedGap
 	}
 	return theme.Scaled(10)
@@ -213,7 +212,7 @@ func (g *grid) Layout(entries []fyne.CanvasObject, size fyne.Size) {
 
 // gradedLayout puts the grades of one entry beside its name, or below it in a narrow window.
 type gradedLayout struct {
-	buttons []*ballotbutton.Button
+	buttons []*widget.BallotButton
 	grid    *grid // of the whole list
 }
 

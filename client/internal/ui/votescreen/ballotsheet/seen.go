@@ -6,7 +6,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/kit/inertia"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -136,7 +135,7 @@ func (w *watcher) showNext() {
 	if entry.Size().Height+ringMargin > w.scroll.Size().Height {
 		y += w.seen.entries[next].fromTop * entry.Size().Height
 	}
-	inertia.Stop(w.scroll)
+	widget.StopInertia(w.scroll)
 	w.scroll.ScrollToOffset(fyne.NewPos(0, max(y, 0)))
 	w.stop()
 	w.markVisible()

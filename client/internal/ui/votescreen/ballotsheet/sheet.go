@@ -13,7 +13,6 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -265,14 +264,14 @@ func (s *Sheet) plan(f frame, height, question float32) plan {
 	}
 
 	for _, try := range []struct {
-		density   ballotbutton.Density
+		density   widget.BallotDensity
 		room      float32
 		showsHint bool
 	}{
-		{ballotbutton.Roomy, room - hint - share, true},
-		{ballotbutton.Compact, room - hint - share, true},
-		{ballotbutton.Compact, room - share, false},
-		{ballotbutton.Tight, room - least, false},
+		{widget.BallotRoomy, room - hint - share, true},
+		{widget.BallotCompact, room - hint - share, true},
+		{widget.BallotCompact, room - share, false},
+		{widget.BallotTight, room - least, false},
 	} {
 		lower, fits := s.fitLowerPart(try.density, f.width, try.room)
 		if fits {
@@ -287,13 +286,13 @@ func (s *Sheet) plan(f frame, height, question float32) plan {
 }
 
 // fitLowerPart gives the answers or the body a density, and returns their height and whether it is within room.
-func (s *Sheet) fitLowerPart(density ballotbutton.Density, width, room float32) (float32, bool) {
+func (s *Sheet) fitLowerPart(density widget.BallotDensity, width, room float32) (float32, bool) {
 	if s.page.Answers != nil {
 		return s.page.Answers.arrangeToFit(density, width, room)
 	}
 
 	if s.page.Symbol != nil {
-		setVisible(s.page.Symbol, density == ballotbutton.Roomy)
+		setVisible(s.page.Symbol, density == widget.BallotRoomy)
 	}
 	height := s.bottom.heightFor(width)
 	return height, height <= room || height == 0

@@ -1,5 +1,4 @@
-// Package excerpt shows pressable parts of a document's text: a Row for a search hit, and a Passage.
-package excerpt
+package widget
 
 import (
 	"strings"
@@ -9,13 +8,12 @@ import (
 
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Row is a pressable row that shows a page number and a line of a document with some words highlighted.
+// ExcerptRow is a pressable row that shows a page number and a line of a document with some words highlighted.
 // It wraps and is at least 56 units high.
-type Row struct {
-	widget.Pressable
+type ExcerptRow struct {
+	Pressable
 	pageNumber                             string
 	textBefore, highlightedText, textAfter string
 	selected                               bool
@@ -32,43 +30,43 @@ type textSegment struct {
 	x, w        float32
 }
 
-// NewRow creates an excerpt row; a selected row has a highlighted background.
-func NewRow(pageNumber, before, highlighted, after string, selected bool, onTapped func()) *Row {
-	e := &Row{pageNumber: pageNumber, textBefore: before, highlightedText: highlighted, textAfter: after, selected: selected}
+// NewExcerptRow creates an excerpt row; a selected row has a highlighted background.
+func NewExcerptRow(pageNumber, before, highlighted, after string, selected bool, onTapped func()) *ExcerptRow {
+	e := &ExcerptRow{pageNumber: pageNumber, textBefore: before, highlightedText: highlighted, textAfter: after, selected: selected}
 	e.OnPress = onTapped
 	e.ExtendBaseWidget(e)
 	return e
 }
 
 // Text returns the whole line.
-func (e *Row) Text() string {
+func (e *ExcerptRow) Text() string {
 	return strings.TrimSpace(e.textBefore + " " + e.highlightedText + " " + e.textAfter)
 }
 
-func (e *Row) style(highlighted bool) widget.Style {
+func (e *ExcerptRow) style(highlighted bool) Style {
 	if highlighted {
-		return widget.StyleStrong
+		return StyleStrong
 	}
-	return widget.StyleBody
+	return StyleBody
 }
 
-func (e *Row) pageNumberWidth() float32 { return theme.Scaled(52) }
+func (e *ExcerptRow) pageNumberWidth() float32 { return theme.Scaled(52) }
 
-func (e *Row) lineHeight() float32 {
+func (e *ExcerptRow) lineHeight() float32 {
 	return fyne.MeasureText("Ậg", theme.Size(theme.BodyTextSize), fyne.TextStyle{Bold: true}).Height
 }
 
 // textWidth returns the width left for text in a row of the given width.
-func (e *Row) textWidth(width float32) float32 {
+func (e *ExcerptRow) textWidth(width float32) float32 {
 	return max(width-e.pageNumberWidth()-theme.Scaled(12), 1)
 }
 
 // wrapLines breaks the text into lines no wider than the given width.
-func (e *Row) wrapLines(available float32) (lines [][]textSegment) {
+func (e *ExcerptRow) wrapLines(available float32) (lines [][]textSegment) {
 	if e.lines != nil && e.width == available && e.fontSize == theme.Size(theme.BodyTextSize) {
 		return e.lines
 	}
-	space := widget.StyleBody.Measure(" ").Width
+	space := StyleBody.Measure(" ").Width
 	var line []textSegment
 	x := float32(0)
 	for _, part := range []struct {
@@ -77,7 +75,7 @@ func (e *Row) wrapLines(available float32) (lines [][]textSegment) {
 	}{{e.textBefore, false}, {e.highlightedText, true}, {e.textAfter, false}} {
 		style := e.style(part.marked)
 		for _, whole := range strings.Fields(part.text) {
-			for _, word := range widget.BreakWord(whole, style, available) {
+			for _, word := range BreakWord(whole, style, available) {
 				w := style.Measure(word).Width
 				if x > 0 && x+2*space+w > available {
 					lines, line, x = append(lines, line), nil, 0
@@ -105,17 +103,17 @@ func appendWord(line []textSegment, x, w, space float32, word string, highlighte
 }
 
 // HeightFor implements Wrapping.
-func (e *Row) HeightFor(width float32) float32 {
+func (e *ExcerptRow) HeightFor(width float32) float32 {
 	return max(theme.Scaled(56), float32(len(e.wrapLines(e.textWidth(width))))*e.lineHeight()+theme.Scaled(20))
 }
 
 // CreateRenderer implements fyne.Widget.
-func (e *Row) CreateRenderer() fyne.WidgetRenderer {
+func (e *ExcerptRow) CreateRenderer() fyne.WidgetRenderer {
 	background, ring, number := render.NewRect(), render.NewRect(), &canvas.Text{}
 	d := &render.Renderer{Size: e.Size}
 	d.OnLayout = func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
-		widget.PlaceFocusRing(ring, size)
+		PlaceFocusRing(ring, size)
 		if available := e.textWidth(size.Width); e.lines == nil || available != e.width || e.fontSize != theme.Size(theme.BodyTextSize) {
 			e.lines = e.wrapLines(available)
 			e.width, e.fontSize = available, theme.Size(theme.BodyTextSize)
@@ -135,18 +133,18 @@ func (e *Row) CreateRenderer() fyne.WidgetRenderer {
 		}
 		render.StyleRect(background, fill, "", 0, theme.SmallCornerRadius)
 		e.PaintFocusRing(ring, theme.SmallCornerRadius+3)
-		widget.SetCanvasText(number, e.pageNumber, widget.Style{Size: theme.SecondaryTextSize, Bold: true, Color: theme.AccentColor, Align: fyne.TextAlignTrailing})
+		SetCanvasText(number, e.pageNumber, Style{Size: theme.SecondaryTextSize, Bold: true, Color: theme.AccentColor, Align: fyne.TextAlignTrailing})
 		d.Children = append([]fyne.CanvasObject{background, ring, number}, e.buildTextSegments()...)
 	}
 	d.OnMinSize = func() fyne.Size {
-		w := float32(widget.MinWrapWidth)
+		w := float32(MinWrapWidth)
 		return fyne.NewSize(w, e.HeightFor(max(w, e.Size().Width)))
 	}
 	return d.Init()
 }
 
 // buildTextSegments creates a text object for each run and a background for each highlighted run.
-func (e *Row) buildTextSegments() (out []fyne.CanvasObject) {
+func (e *ExcerptRow) buildTextSegments() (out []fyne.CanvasObject) {
 	for _, line := range e.lines {
 		for _, p := range line {
 			if p.highlighted {
@@ -159,14 +157,14 @@ func (e *Row) buildTextSegments() (out []fyne.CanvasObject) {
 			if p.highlighted {
 				s = s.Colored(theme.AccentColor)
 			}
-			widget.SetCanvasText(t, p.text, s)
+			SetCanvasText(t, p.text, s)
 			out = append(out, t)
 		}
 	}
 	return out
 }
 
-func (e *Row) placeTextSegments(objects []fyne.CanvasObject, top float32) {
+func (e *ExcerptRow) placeTextSegments(objects []fyne.CanvasObject, top float32) {
 	i, h := 0, e.lineHeight()
 	for n, line := range e.lines {
 		for _, p := range line {

@@ -1,4 +1,4 @@
-package inertia
+package widget
 
 import "fyne.io/fyne/v2"
 

@@ -1,4 +1,4 @@
-package inertia
+package widget
 
 import "phonghop/client/internal/ui/kit/theme"
 

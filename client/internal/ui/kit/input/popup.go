@@ -1,9 +1,4 @@
-// Package dropdown provides choices that open below a control instead of on a page of their own: DropDown, a field
-// that selects one option; Menu, a searchable list of options; and Calendar, a date picker.
-//
-// All of them work with touch, the mouse and the keyboard: the arrow keys move, Enter picks and Escape closes. Use the
-// package only on the main goroutine.
-package dropdown
+package input
 
 import (
 	"fyne.io/fyne/v2"

@@ -1,25 +1,24 @@
-package excerpt
+package widget
 
 import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 )
 
 // Passage is a paragraph of document text that can be pressed to edit it. An edited paragraph has a bar beside it.
 type Passage struct {
-	widget.Pressable
-	text, note *widget.Text
+	Pressable
+	text, note *Text
 	isEdited   bool
 	tap        *fyne.PointEvent // the tap that is being handled, or nil
 }
 
 // NewPassage creates a paragraph, read-only if onTapped is nil. A non-empty note is shown below it and marks it as
 // edited.
-func NewPassage(text string, s widget.Style, note string, onTapped func()) *Passage {
-	p := &Passage{text: widget.NewText(text, s), note: widget.NewText(note, widget.StyleSecondary), isEdited: note != ""}
+func NewPassage(text string, s Style, note string, onTapped func()) *Passage {
+	p := &Passage{text: NewText(text, s), note: NewText(note, StyleSecondary), isEdited: note != ""}
 	p.OnPress = onTapped
 	p.ExtendBaseWidget(p)
 	return p
@@ -74,7 +73,7 @@ func (p *Passage) CreateRenderer() fyne.WidgetRenderer {
 		y := (size.Height - text - note) / 2
 		render.Place(background, 0, 0, size.Width, size.Height)
 		render.Place(bar, 0, theme.Scaled(4), theme.Scaled(4), size.Height-2*theme.Scaled(4))
-		widget.PlaceFocusRing(ring, size)
+		PlaceFocusRing(ring, size)
 		render.Place(p.text, side, y, size.Width-2*side, text)
 		render.Place(p.note, side, y+text, size.Width-2*side, note)
 	}
@@ -90,9 +89,9 @@ func (p *Passage) CreateRenderer() fyne.WidgetRenderer {
 	}
 	minimum := func() fyne.Size {
 		if p.Size().Width <= 0 { // the parent asks for the height once it knows the width
-			return fyne.NewSize(widget.MinWrapWidth, theme.Scaled(passageMinHeight))
+			return fyne.NewSize(MinWrapWidth, theme.Scaled(passageMinHeight))
 		}
-		return fyne.NewSize(widget.MinWrapWidth, p.HeightFor(max(widget.MinWrapWidth, p.Size().Width)))
+		return fyne.NewSize(MinWrapWidth, p.HeightFor(max(MinWrapWidth, p.Size().Width)))
 	}
 	return render.NewRenderer(p, layout, minimum, refresh, []fyne.CanvasObject{ring, background, bar, p.text, p.note}...)
 }

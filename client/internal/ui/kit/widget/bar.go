@@ -1,6 +1,4 @@
-// Package bar provides bars that are always one row high, for screens on which the content needs the height: Header
-// with a Title, and Toolbar. It also provides Grid for tool palettes. Use it only on Fyne's main goroutine.
-package bar
+package widget
 
 import (
 	"slices"
@@ -13,7 +11,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 )
 
 // Heights at 100 % scale. Together they take less than 15 % of a window that is 768 units high.
@@ -22,16 +19,16 @@ const (
 	NormalHeight  = 64
 )
 
-// Item is a control or chip in a Header. It lists the item's forms from widest to narrowest.
-type Item []fyne.CanvasObject
+// BarItem is a control or chip in a HeaderBar. It lists the item's forms from widest to narrowest.
+type BarItem []fyne.CanvasObject
 
-// NewItem returns an item with the given forms, followed by the icon of the last one if that is an IconButton or a
+// NewBarItem returns an item with the given forms, followed by the icon of the last one if that is an IconButton or a
 // Chip. A chip without an icon is omitted when there is no space for it.
-func NewItem(forms ...fyne.CanvasObject) Item {
+func NewBarItem(forms ...fyne.CanvasObject) BarItem {
 	switch o := forms[len(forms)-1].(type) {
-	case *widget.IconButton:
+	case *IconButton:
 		return append(forms, o.IconOnly())
-	case *widget.Chip:
+	case *Chip:
 		if short := o.IconOnly(); short != nil {
 			return append(forms, short)
 		}
@@ -40,37 +37,37 @@ func NewItem(forms ...fyne.CanvasObject) Item {
 	return forms
 }
 
-// Middle is the part of a Header that takes the remaining width.
-type Middle interface {
+// BarMiddle is the part of a HeaderBar that takes the remaining width.
+type BarMiddle interface {
 	fyne.CanvasObject
 	// UsefulWidth returns the width for which the other items of a header that is headerWidth wide give up their labels.
 	UsefulWidth(headerWidth float32) float32
 }
 
-// Header is a screen header with a back button, a middle part and trailing items. If they do not fit, the widest items
+// HeaderBar is a screen header with a back button, a middle part and trailing items. If they do not fit, the widest items
 // lose their labels first. If the icons do not fit either, the first trailing items are omitted.
-type Header struct {
+type HeaderBar struct {
 	fynewidget.BaseWidget
 	height       float32
-	items        []Item // the back button, then the trailing items
-	middle       Middle
+	items        []BarItem // the back button, then the trailing items
+	middle       BarMiddle
 	parts        []fyne.CanvasObject
 	leadingCount int // items between the back button and the middle
 }
 
-// NewHeader creates a header of the given height at 100 % scale. middle may be nil.
-func NewHeader(height float32, backLabel string, onBack func(), middle Middle, trailing ...Item) *Header {
-	back := NewItem(widget.NewIconButton(icons.ChevronLeft, backLabel, onBack).WithLabelBeside())
+// NewHeaderBar creates a header of the given height at 100 % scale. middle may be nil.
+func NewHeaderBar(height float32, backLabel string, onBack func(), middle BarMiddle, trailing ...BarItem) *HeaderBar {
+	back := NewBarItem(NewIconButton(icons.ChevronLeft, backLabel, onBack).WithLabelBeside())
 	if backLabel == "" {
-		back = Item{widget.NewIconButton(icons.ChevronLeft, i18n.T("common.back"), onBack).WithoutLabel()}
+		back = BarItem{NewIconButton(icons.ChevronLeft, i18n.T("common.back"), onBack).WithoutLabel()}
 	}
-	h := &Header{height: height, items: append([]Item{back}, trailing...), middle: middle}
+	h := &HeaderBar{height: height, items: append([]BarItem{back}, trailing...), middle: middle}
 	h.ExtendBaseWidget(h)
 	return h
 }
 
 // WithLeadingItems moves the first count trailing items to the left of the middle, and returns the header.
-func (h *Header) WithLeadingItems(count int) *Header {
+func (h *HeaderBar) WithLeadingItems(count int) *HeaderBar {
 	h.leadingCount = count
 	return h
 }
@@ -78,7 +75,7 @@ func (h *Header) WithLeadingItems(count int) *Header {
 // gap is the space between items and at both ends, at 100 % scale.
 const gap = 4
 
-func naturalWidth(o fyne.CanvasObject) float32 {
+func barItemWidth(o fyne.CanvasObject) float32 {
 	if n, ok := o.(interface{ NaturalWidth() float32 }); ok {
 		return n.NaturalWidth()
 	}
@@ -86,20 +83,20 @@ func naturalWidth(o fyne.CanvasObject) float32 {
 }
 
 // width returns the width of the item's first form, including the gap after it.
-func (i Item) width() float32 {
+func (i BarItem) width() float32 {
 	if i[0] == nil {
 		return 0
 	}
-	return naturalWidth(i[0]) + theme.Scaled(gap)
+	return barItemWidth(i[0]) + theme.Scaled(gap)
 }
 
 // fit returns the items, each starting with the form to show, and the width that is left for the middle.
-func (h *Header) fit(width float32) (items []Item, rest float32) {
+func (h *HeaderBar) fit(width float32) (items []BarItem, rest float32) {
 	items, rest = slices.Clone(h.items), width-theme.Scaled(gap)
 	for _, item := range items {
 		rest -= item.width()
 	}
-	replace := func(i int, with Item) { rest, items[i] = rest+items[i].width()-with.width(), with }
+	replace := func(i int, with BarItem) { rest, items[i] = rest+items[i].width()-with.width(), with }
 	wanted := float32(0)
 	if h.middle != nil {
 		wanted = h.middle.UsefulWidth(width)
@@ -117,16 +114,16 @@ func (h *Header) fit(width float32) (items []Item, rest float32) {
 		replace(widest, items[widest][1:])
 	}
 	for i := 1; rest < 0 && i < len(items); i++ {
-		replace(i, Item{nil})
+		replace(i, BarItem{nil})
 	}
 	return items, rest
 }
 
 // Parts returns what is shown.
-func (h *Header) Parts() []fyne.CanvasObject { return h.parts }
+func (h *HeaderBar) Parts() []fyne.CanvasObject { return h.parts }
 
 // CreateRenderer implements fyne.Widget.
-func (h *Header) CreateRenderer() fyne.WidgetRenderer {
+func (h *HeaderBar) CreateRenderer() fyne.WidgetRenderer {
 	background, line := render.NewRect(), canvas.NewLine(nil)
 	d := &render.Renderer{Size: h.Size}
 	d.OnLayout = func(size fyne.Size) {
@@ -137,8 +134,8 @@ func (h *Header) CreateRenderer() fyne.WidgetRenderer {
 		x := theme.Scaled(gap)
 		for i, item := range items {
 			if o := item[0]; o != nil {
-				w := naturalWidth(o)
-				high := min(widget.HeightFor(o, w), size.Height)
+				w := barItemWidth(o)
+				high := min(HeightFor(o, w), size.Height)
 				render.Place(o, x, (size.Height-high)/2, w, high)
 				d.Children, x = append(d.Children, o), x+item.width()
 			}
@@ -157,6 +154,6 @@ func (h *Header) CreateRenderer() fyne.WidgetRenderer {
 		render.StyleRect(background, theme.CardBackground, "", 0, 0)
 		line.StrokeColor, line.StrokeWidth = theme.Color(theme.SeparatorColor), 1
 	}
-	d.OnMinSize = func() fyne.Size { return fyne.NewSize(widget.MinWrapWidth, theme.Scaled(h.height)) }
+	d.OnMinSize = func() fyne.Size { return fyne.NewSize(MinWrapWidth, theme.Scaled(h.height)) }
 	return d.Init()
 }

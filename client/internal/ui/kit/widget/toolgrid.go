@@ -1,4 +1,4 @@
-package bar
+package widget
 
 import (
 	"fyne.io/fyne/v2"
@@ -6,51 +6,50 @@ import (
 
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Grid lays out objects in cells of equal size, with as many columns as fit.
-type Grid struct {
+// ToolGrid lays out objects in cells of equal size, with as many columns as fit.
+type ToolGrid struct {
 	fynewidget.BaseWidget
 	minCellWidth float32
 	cells        []fyne.CanvasObject
 	minColumns   int
 }
 
-// NewGrid creates a grid whose cells are at least minCellWidth wide at 100 % scale.
-func NewGrid(minCellWidth float32, cells ...fyne.CanvasObject) *Grid {
-	g := &Grid{minCellWidth: minCellWidth, cells: cells, minColumns: 1}
+// NewToolGrid creates a grid whose cells are at least minCellWidth wide at 100 % scale.
+func NewToolGrid(minCellWidth float32, cells ...fyne.CanvasObject) *ToolGrid {
+	g := &ToolGrid{minCellWidth: minCellWidth, cells: cells, minColumns: 1}
 	g.ExtendBaseWidget(g)
 	return g
 }
 
-// NewGridRow creates a grid with one row of NormalHeight, for a Toolbar.
-func NewGridRow(cellWidth float32, cells ...fyne.CanvasObject) *Grid {
-	g := NewGrid(cellWidth, cells...)
+// NewToolGridRow creates a grid with one row of NormalHeight, for a Toolbar.
+func NewToolGridRow(cellWidth float32, cells ...fyne.CanvasObject) *ToolGrid {
+	g := NewToolGrid(cellWidth, cells...)
 	g.minColumns = len(cells)
 	return g
 }
 
-func (g *Grid) measure(width float32) (columns int, cell fyne.Size) {
+func (g *ToolGrid) measure(width float32) (columns int, cell fyne.Size) {
 	columns = max(int(width/theme.Scaled(g.minCellWidth)), g.minColumns)
 	cell.Width = width / float32(columns)
 	if g.minColumns > 1 {
 		return columns, fyne.NewSize(cell.Width, theme.Scaled(NormalHeight))
 	}
 	for _, o := range g.cells {
-		cell.Height = max(cell.Height, widget.HeightFor(o, cell.Width))
+		cell.Height = max(cell.Height, HeightFor(o, cell.Width))
 	}
 	return columns, cell
 }
 
 // HeightFor implements widget.HeightForWidthProvider.
-func (g *Grid) HeightFor(width float32) float32 {
+func (g *ToolGrid) HeightFor(width float32) float32 {
 	columns, cell := g.measure(width)
 	return float32((len(g.cells)+columns-1)/columns) * cell.Height
 }
 
 // CreateRenderer implements fyne.Widget.
-func (g *Grid) CreateRenderer() fyne.WidgetRenderer {
+func (g *ToolGrid) CreateRenderer() fyne.WidgetRenderer {
 	layout := func(size fyne.Size) {
 		columns, cell := g.measure(size.Width)
 		for i, o := range g.cells {

@@ -1,4 +1,4 @@
-package dropdown_test
+package input_test
 
 import (
 	"fmt"
@@ -10,7 +10,6 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -31,10 +30,10 @@ func press(c fyne.Canvas, keys ...fyne.KeyName) {
 	}
 }
 
-func people() []dropdown.Option {
-	options := []dropdown.Option{{Label: "Nguyễn Văn An", Detail: "Chủ tịch UBND xã"}, {Label: "Trần Thị Bình", Detail: "Trưởng phòng Kinh tế"}}
+func people() []input.MenuOption {
+	options := []input.MenuOption{{Label: "Nguyễn Văn An", Detail: "Chủ tịch UBND xã"}, {Label: "Trần Thị Bình", Detail: "Trưởng phòng Kinh tế"}}
 	for i := range 100 {
-		options = append(options, dropdown.Option{Label: fmt.Sprint("Đại biểu ", i)})
+		options = append(options, input.MenuOption{Label: fmt.Sprint("Đại biểu ", i)})
 	}
 	return options
 }
@@ -42,7 +41,7 @@ func people() []dropdown.Option {
 func TestDropDownWithKeyboard(t *testing.T) {
 	uitest.RequireDesktop(t)
 	var picked []int
-	d := dropdown.New("Loại", dropdown.Labels("Báo cáo", "Thảo luận", "Biểu quyết"), 1, func(i int) { picked = append(picked, i) })
+	d := input.NewDropDown("Loại", input.MenuLabels("Báo cáo", "Thảo luận", "Biểu quyết"), 1, func(i int) { picked = append(picked, i) })
 	c := show(t, 1, fyne.NewSize(800, 600), d)
 	escapes := 0
 	c.SetOnTypedKey(func(*fyne.KeyEvent) { escapes++ })
@@ -59,7 +58,7 @@ func TestDropDownWithKeyboard(t *testing.T) {
 
 func TestMenuSearchesWithoutAccents(t *testing.T) {
 	uitest.RequireDesktop(t)
-	d := dropdown.New("Người trình bày", people(), -1, nil)
+	d := input.NewDropDown("Người trình bày", people(), -1, nil)
 	c := show(t, 1, fyne.NewSize(800, 600), d)
 	test.Tap(d)
 	test.Type(c.Focused(), "kinh te")
@@ -74,7 +73,7 @@ func TestMultipleMenuStaysOpenUntilTapOutside(t *testing.T) {
 	anchor := widget.NewText("Khách mời", widget.StyleBody)
 	c := show(t, 1, fyne.NewSize(800, 600), anchor)
 	var selected []int
-	dropdown.Menu{Options: dropdown.Labels("A", "B", "C"), Selected: []int{0}, Multiple: true, OnClosed: func(s []int) { selected = s }}.ShowBelow(anchor)
+	input.Menu{Options: input.MenuLabels("A", "B", "C"), Selected: []int{0}, Multiple: true, OnClosed: func(s []int) { selected = s }}.ShowBelow(anchor)
 	press(c, fyne.KeySpace, fyne.KeyEnd, fyne.KeySpace)
 	test.TapCanvas(c, fyne.NewPos(790, 590))
 	if !slices.Equal(selected, []int{2}) || c.Overlays().Top() != nil {
@@ -87,7 +86,7 @@ func TestCalendarWithKeyboard(t *testing.T) {
 	anchor := widget.NewText("Ngày họp", widget.StyleBody)
 	c := show(t, 1, fyne.NewSize(800, 600), anchor)
 	var picked time.Time
-	dropdown.Calendar{Today: time.Date(2027, 1, 31, 8, 0, 0, 0, time.UTC), OnPicked: func(day time.Time) { picked = day }}.ShowBelow(anchor)
+	input.Calendar{Today: time.Date(2027, 1, 31, 8, 0, 0, 0, time.UTC), OnPicked: func(day time.Time) { picked = day }}.ShowBelow(anchor)
 	press(c, fyne.KeyPageDown, fyne.KeyDown, fyne.KeyLeft, fyne.KeyReturn) // 28 February, 7 March, 6 March
 	if got := picked.Format(time.DateOnly); got != "2027-03-06" || c.Overlays().Top() != nil {
 		t.Errorf("picked %s, overlay %v", got, c.Overlays().Top())
@@ -96,11 +95,11 @@ func TestCalendarWithKeyboard(t *testing.T) {
 
 func TestPopupsFitSmallWindows(t *testing.T) {
 	for _, scale := range []float32{1, 2} {
-		d := dropdown.New("Người trình bày", people(), 0, nil)
+		d := input.NewDropDown("Người trình bày", people(), 0, nil)
 		c := show(t, scale, fyne.NewSize(360, 640), d)
 		for name, open := range map[string]func(){
 			"menu":     func() { test.Tap(d) },
-			"calendar": func() { dropdown.Calendar{Today: time.Date(2026, 11, 23, 8, 0, 0, 0, time.UTC)}.ShowBelow(d) },
+			"calendar": func() { input.Calendar{Today: time.Date(2026, 11, 23, 8, 0, 0, 0, time.UTC)}.ShowBelow(d) },
 		} {
 			open()
 			for _, problem := range uitest.LayoutProblems(c) {

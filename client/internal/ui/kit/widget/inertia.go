@@ -1,5 +1,4 @@
-// Package inertia keeps a list scrolling after the finger has left it, and says how far a wheel scrolls.
-package inertia
+package widget
 
 import (
 	"sync/atomic"
@@ -22,8 +21,8 @@ type inertialScroll struct {
 // activeInertialScroll is the one list that is currently in inertial scrolling, or nil.
 var activeInertialScroll atomic.Pointer[inertialScroll]
 
-// Start starts inertial scrolling at speed, in canvas units per second.
-func Start(list fyne.CanvasObject, speed float32, scrollBy func(float32) bool) {
+// StartInertia starts inertial scrolling at speed, in canvas units per second.
+func StartInertia(list fyne.CanvasObject, speed float32, scrollBy func(float32) bool) {
 	g, ok := pointer.NewFling(speed)
 	if !ok || theme.ReduceMotion() {
 		return
@@ -47,17 +46,17 @@ func Start(list fyne.CanvasObject, speed float32, scrollBy func(float32) bool) {
 	run.Start()
 }
 
-// Stop stops a list's inertial scrolling when its content changes or it is scrolled by other means.
-func Stop(list fyne.CanvasObject) {
+// StopInertia stops a list's inertial scrolling when its content changes or it is scrolled by other means.
+func StopInertia(list fyne.CanvasObject) {
 	if now := activeInertialScroll.Load(); now != nil && now.list == list {
 		now.stopped.Store(true)
 		activeInertialScroll.CompareAndSwap(now, nil)
 	}
 }
 
-// StopAt stops the list at (x, y) on the canvas and reports whether that list was scrolling. It may be
+// StopInertiaAt stops the list at (x, y) on the canvas and reports whether that list was scrolling. It may be
 // called from any goroutine.
-func StopAt(x, y float32) bool {
+func StopInertiaAt(x, y float32) bool {
 	now := activeInertialScroll.Load()
 	if now == nil || x < now.origin.X || y < now.origin.Y || x >= now.origin.X+now.size.Width || y >= now.origin.Y+now.size.Height {
 		return false

@@ -1,5 +1,4 @@
-// Package ballotbutton draws the choices of a vote, and defines their colours and icons.
-package ballotbutton
+package widget
 
 import (
 	"strings"
@@ -9,62 +8,61 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Appearance selects the colour and icon of a ballot answer, such as "for" or "against".
-type Appearance int
+// Answer selects the colour and icon of a ballot answer, such as "for" or "against".
+type Answer int
 
 // These are the appearances of ballot answers.
 const (
-	AppearancePlain   Appearance = iota // one of several choices
-	AppearanceFor                       // a vote for the proposal
-	AppearanceAgainst                   // a vote against the proposal
-	AppearanceNeutral                   // neither for nor against
-	AppearanceSecret                    // any answer of a secret ballot: no colour, and no icon
+	AnswerPlain   Answer = iota // one of several choices
+	AnswerFor                   // a vote for the proposal
+	AnswerAgainst               // a vote against the proposal
+	AnswerNeutral               // neither for nor against
+	AnswerSecret                // any answer of a secret ballot: no colour, and no icon
 )
 
-// Icon returns the icon of the ballot answer, or "" for AppearanceSecret.
-func (t Appearance) Icon() icons.Name {
+// Icon returns the icon of the ballot answer, or "" for AnswerSecret.
+func (t Answer) Icon() icons.Name {
 	return [...]icons.Name{icons.Vote, icons.Check, icons.X, icons.Circle, ""}[t]
 }
 
 // Colors returns the foreground colour and the pale background colour of the ballot answer.
-func (t Appearance) Colors() (foreground, background fyne.ThemeColorName) {
+func (t Answer) Colors() (foreground, background fyne.ThemeColorName) {
 	switch t {
-	case AppearanceFor:
+	case AnswerFor:
 		return theme.PositiveColor, theme.PositiveBackground
-	case AppearanceAgainst:
+	case AnswerAgainst:
 		return theme.NegativeColor, theme.NegativeBackground
-	case AppearanceNeutral:
+	case AnswerNeutral:
 		return theme.AbstainColor, theme.GreyBackground
-	case AppearanceSecret:
+	case AnswerSecret:
 		return theme.Foreground, theme.CardBackground
-	case AppearancePlain:
+	case AnswerPlain:
 	}
 	return theme.AccentColor, theme.AccentBackground
 }
 
-// Density says how much room a Button takes around its label.
-type Density int
+// BallotDensity says how much room a BallotButton takes around its label.
+type BallotDensity int
 
 // The densities, from the one that takes the most room.
 const (
-	Roomy   Density = iota // with the icon above the label
-	Compact                // without the icon
-	Tight                  // with body text, and almost no padding
+	BallotRoomy   BallotDensity = iota // with the icon above the label
+	BallotCompact                      // without the icon
+	BallotTight                        // with body text, and almost no padding
 )
 
-// Shape is the part of a Button's look that its container chooses to fit the available room.
-type Shape struct {
-	Density Density
+// BallotShape is the part of a BallotButton's look that its container chooses to fit the available room.
+type BallotShape struct {
+	Density BallotDensity
 	// IsListRow puts the text at the left, after a circle that is checked while the answer is selected.
 	IsListRow bool
 }
 
-// Button is a large button for one ballot answer. It is at least 48 units high.
-type Button struct {
-	widget.Pressable
+// BallotButton is a large button for one ballot answer. It is at least 48 units high.
+type BallotButton struct {
+	Pressable
 	// OnTapped is called on a press.
 	OnTapped func()
 	// Subject is spoken before the label, if several rows have the same answers. It is not drawn.
@@ -72,22 +70,22 @@ type Button struct {
 	// Vote is a comparable value that identifies the vote, so that a tap made on one ballot does not answer the next.
 	Vote any
 
-	appearance      Appearance
+	appearance      Answer
 	label, subtitle string
 	selected        bool
-	shape           Shape
+	shape           BallotShape
 }
 
-// New creates the button for one ballot answer. subtitle is a smaller second text, and may be empty.
-func New(appearance Appearance, label, subtitle string, onTapped func()) *Button {
-	b := &Button{appearance: appearance, label: label, subtitle: subtitle, OnTapped: onTapped}
+// NewBallotButton creates the button for one ballot answer. subtitle is a smaller second text, and may be empty.
+func NewBallotButton(appearance Answer, label, subtitle string, onTapped func()) *BallotButton {
+	b := &BallotButton{appearance: appearance, label: label, subtitle: subtitle, OnTapped: onTapped}
 	b.OnPress = func() { render.CallIfSet(b.OnTapped) }
 	b.ExtendBaseWidget(b)
 	return b
 }
 
 // SetShape changes the button's shape.
-func (b *Button) SetShape(shape Shape) {
+func (b *BallotButton) SetShape(shape BallotShape) {
 	if b.shape != shape {
 		b.shape = shape
 		b.Refresh()
@@ -95,7 +93,7 @@ func (b *Button) SetShape(shape Shape) {
 }
 
 // SetSelected sets whether the answer is selected. Only a list row shows it.
-func (b *Button) SetSelected(selected bool) {
+func (b *BallotButton) SetSelected(selected bool) {
 	if b.selected != selected {
 		b.selected = selected
 		b.Refresh()
@@ -103,16 +101,16 @@ func (b *Button) SetSelected(selected bool) {
 }
 
 // Selected reports whether the answer is selected.
-func (b *Button) Selected() bool { return b.selected }
+func (b *BallotButton) Selected() bool { return b.selected }
 
 // TapMeaning implements taps.Meaningful.
-func (b *Button) TapMeaning() any { return [4]any{b.Vote, b.Subject, b.label, b.selected} }
+func (b *BallotButton) TapMeaning() any { return [4]any{b.Vote, b.Subject, b.label, b.selected} }
 
 // IsListRow reports whether the button has the shape of a list row.
-func (b *Button) IsListRow() bool { return b.shape.IsListRow }
+func (b *BallotButton) IsListRow() bool { return b.shape.IsListRow }
 
 // LabelText returns the answer's label.
-func (b *Button) LabelText() string { return b.label }
+func (b *BallotButton) LabelText() string { return b.label }
 
 // metrics are the scaled lengths of a shape.
 type metrics struct {
@@ -122,17 +120,17 @@ type metrics struct {
 	iconHeight            float32 // of an icon above the label, with its gap
 }
 
-func (s Shape) metrics(hasIcon bool) metrics {
+func (s BallotShape) metrics(hasIcon bool) metrics {
 	m := metrics{padX: theme.Scaled(10), padY: theme.Scaled(8), minHeight: theme.Scaled(56)}
 	switch s.Density {
-	case Roomy:
+	case BallotRoomy:
 		m.padY = theme.Scaled(10)
 		m.minHeight = theme.Scaled(84)
-	case Tight:
+	case BallotTight:
 		m.padX = theme.Scaled(4)
 		m.padY = theme.Scaled(2)
 		m.minHeight = theme.MinTouchTarget
-	case Compact:
+	case BallotCompact:
 	}
 
 	m.textX = m.padX
@@ -141,7 +139,7 @@ func (s Shape) metrics(hasIcon bool) metrics {
 		m.iconSize = theme.Scaled(20)
 		m.textX += m.iconSize + m.padX
 		m.minHeight = min(m.minHeight, theme.Scaled(64))
-	case s.Density == Roomy && hasIcon:
+	case s.Density == BallotRoomy && hasIcon:
 		m.iconSize = theme.Scaled(32)
 		m.iconHeight = m.iconSize + theme.Scaled(4)
 	}
@@ -151,15 +149,17 @@ func (s Shape) metrics(hasIcon bool) metrics {
 func (m metrics) textWidth(buttonWidth float32) float32 { return max(buttonWidth-m.textX-m.padX, 1) }
 
 // MinHeight returns the least height of a button of this shape.
-func (s Shape) MinHeight() float32 { return s.metrics(false).minHeight }
+func (s BallotShape) MinHeight() float32 { return s.metrics(false).minHeight }
 
-func (b *Button) metrics(shape Shape) metrics { return shape.metrics(b.appearance.Icon() != "") }
+func (b *BallotButton) metrics(shape BallotShape) metrics {
+	return shape.metrics(b.appearance.Icon() != "")
+}
 
-func (b *Button) styles(shape Shape) (label, subtitle widget.Style) {
-	label = widget.StyleCardTitle
-	subtitle = widget.StyleSecondary
-	if shape.Density == Tight {
-		label = widget.StyleStrong
+func (b *BallotButton) styles(shape BallotShape) (label, subtitle Style) {
+	label = StyleCardTitle
+	subtitle = StyleSecondary
+	if shape.Density == BallotTight {
+		label = StyleStrong
 	}
 	if !shape.IsListRow {
 		label = label.Centered()
@@ -172,17 +172,17 @@ func (b *Button) styles(shape Shape) (label, subtitle widget.Style) {
 }
 
 // HeightIn returns the height that the button would need with a shape and a width.
-func (b *Button) HeightIn(shape Shape, width float32) float32 {
+func (b *BallotButton) HeightIn(shape BallotShape, width float32) float32 {
 	m := b.metrics(shape)
 	label, subtitle := b.styles(shape)
-	height := widget.NewText(b.label, label).HeightFor(m.textWidth(width))
-	height += widget.NewText(b.subtitle, subtitle).HeightFor(m.textWidth(width))
+	height := NewText(b.label, label).HeightFor(m.textWidth(width))
+	height += NewText(b.subtitle, subtitle).HeightFor(m.textWidth(width))
 	return max(m.minHeight, m.iconHeight+height+2*m.padY)
 }
 
 // WidthsIn returns the widths that the button would need with a shape: to break no word of its label, and to keep the
 // label on one line.
-func (b *Button) WidthsIn(shape Shape) (wholeWords, oneLine float32) {
+func (b *BallotButton) WidthsIn(shape BallotShape) (wholeWords, oneLine float32) {
 	m := b.metrics(shape)
 	style, _ := b.styles(shape)
 	for word := range strings.FieldsSeq(b.label) {
@@ -192,13 +192,13 @@ func (b *Button) WidthsIn(shape Shape) (wholeWords, oneLine float32) {
 }
 
 // HeightFor implements widget.HeightForWidthProvider.
-func (b *Button) HeightFor(width float32) float32 { return b.HeightIn(b.shape, width) }
+func (b *BallotButton) HeightFor(width float32) float32 { return b.HeightIn(b.shape, width) }
 
 // colors returns the colours and the border's width. A secret answer has the same ones whether or not it is selected.
-func (b *Button) colors() (fill, border fyne.ThemeColorName, stroke float32) {
+func (b *BallotButton) colors() (fill, border fyne.ThemeColorName, stroke float32) {
 	strong, soft := b.appearance.Colors()
 	switch {
-	case b.appearance == AppearanceSecret, b.shape.IsListRow && !b.selected:
+	case b.appearance == AnswerSecret, b.shape.IsListRow && !b.selected:
 		return theme.CardBackground, theme.BorderColor, 2
 	case b.shape.IsListRow:
 		return soft, strong, 3
@@ -206,9 +206,9 @@ func (b *Button) colors() (fill, border fyne.ThemeColorName, stroke float32) {
 	return soft, strong, 2
 }
 
-func (b *Button) icon() (icons.Name, fyne.ThemeColorName) {
+func (b *BallotButton) icon() (icons.Name, fyne.ThemeColorName) {
 	color, _ := b.appearance.Colors()
-	if b.appearance == AppearanceSecret {
+	if b.appearance == AnswerSecret {
 		color = theme.SecondaryTextColor
 	}
 
@@ -217,23 +217,23 @@ func (b *Button) icon() (icons.Name, fyne.ThemeColorName) {
 		return icons.CircleCheck, color
 	case b.shape.IsListRow:
 		return icons.Circle, color
-	case b.shape.Density == Roomy:
+	case b.shape.Density == BallotRoomy:
 		return b.appearance.Icon(), color
 	}
 	return "", color
 }
 
 // CreateRenderer implements fyne.Widget.
-func (b *Button) CreateRenderer() fyne.WidgetRenderer {
+func (b *BallotButton) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	ring := render.NewRect()
 	icon := render.NewIconRaster()
-	label := widget.NewText(b.label, widget.Style{})
-	subtitle := widget.NewText(b.subtitle, widget.Style{})
+	label := NewText(b.label, Style{})
+	subtitle := NewText(b.subtitle, Style{})
 
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
-		widget.PlaceFocusRing(ring, size)
+		PlaceFocusRing(ring, size)
 
 		m := b.metrics(b.shape)
 		width := m.textWidth(size.Width)
@@ -250,7 +250,7 @@ func (b *Button) CreateRenderer() fyne.WidgetRenderer {
 	}
 	refresh := func() {
 		fill, border, stroke := b.colors()
-		if b.IsHovered() && b.appearance != AppearanceSecret { // a mouse rests on the chosen answer
+		if b.IsHovered() && b.appearance != AnswerSecret { // a mouse rests on the chosen answer
 			stroke = 3
 		}
 		render.StyleRect(background, fill, border, stroke, theme.CornerRadius)

@@ -1,4 +1,4 @@
-package inertia_test
+package widget_test
 
 import (
 	"testing"
@@ -7,7 +7,6 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/platform/pointer"
-	"phonghop/client/internal/ui/kit/inertia"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -39,20 +38,20 @@ func dragOf(s *widget.Scroll) func(float32) bool {
 
 func TestInertialScrollMovesList(t *testing.T) {
 	s := newLongList(t, 60)
-	inertia.Start(s, -60, dragOf(s))
+	widget.StartInertia(s, -60, dragOf(s))
 	if s.Offset.Y != 0 {
 		t.Errorf("what was put down went on by %v", s.Offset.Y)
 	}
-	inertia.Start(s, -1500, dragOf(s))
+	widget.StartInertia(s, -1500, dragOf(s))
 	g, _ := pointer.NewFling(-1500)
 	if want := -g.Distance(g.Duration()); s.Offset.Y < want-1 || s.Offset.Y > want+1 {
 		t.Errorf("it went on by %v, want %v", s.Offset.Y, want)
 	}
-	if inertia.StopAt(50, 100) {
+	if widget.StopInertiaAt(50, 100) {
 		t.Error("it glides on for ever")
 	}
-	inertia.Start(s, 6000, dragOf(s))
-	if s.Offset.Y != 0 || inertia.StopAt(50, 100) {
+	widget.StartInertia(s, 6000, dragOf(s))
+	if s.Offset.Y != 0 || widget.StopInertiaAt(50, 100) {
 		t.Errorf("thrown to its top it is at %v", s.Offset.Y)
 	}
 }
@@ -62,23 +61,23 @@ func TestInertialScrollMovesList(t *testing.T) {
 func TestTouchStopsInertialScroll(t *testing.T) {
 	s := newLongList(t, 20)
 	begin := func() func() bool {
-		return inertia.StartWithoutAnimation(s, fyne.NewPos(10, 20), fyne.NewSize(100, 200))
+		return widget.StartWithoutAnimation(s, fyne.NewPos(10, 20), fyne.NewSize(100, 200))
 	}
 	isStopped := begin()
 	for _, sideBySide := range []fyne.Position{{X: 5, Y: 100}, {X: 50, Y: 10}, {X: 110, Y: 100}, {X: 50, Y: 220}} {
-		if inertia.StopAt(sideBySide.X, sideBySide.Y) || isStopped() {
+		if widget.StopInertiaAt(sideBySide.X, sideBySide.Y) || isStopped() {
 			t.Errorf("a finger at %v stopped it", sideBySide)
 		}
 	}
-	if !inertia.StopAt(50, 100) || !isStopped() {
+	if !widget.StopInertiaAt(50, 100) || !isStopped() {
 		t.Error("a finger on it did not stop it")
 	}
-	if inertia.StopAt(50, 100) {
+	if widget.StopInertiaAt(50, 100) {
 		t.Error("what rests was stopped again: the next finger would press nothing")
 	}
 	isStopped = begin()
 	s.SetContentAndScrollToTop(widget.Column(0))
-	if !isStopped() || inertia.StopAt(50, 100) {
+	if !isStopped() || widget.StopInertiaAt(50, 100) {
 		t.Error("another content glides on")
 	}
 }

@@ -1,5 +1,4 @@
-// Package navigation draws the list of places: a rail on a tablet, a bottom bar on a phone, a sidebar with a mouse.
-package navigation
+package pane
 
 import (
 	"bytes"
@@ -16,14 +15,14 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Form is the shape of the navigation.
-type Form int
+// NavigationForm is the shape of the navigation.
+type NavigationForm int
 
 // The forms.
 const (
-	Rail Form = iota
-	BottomBar
-	Sidebar
+	NavigationRail NavigationForm = iota
+	NavigationBottomBar
+	NavigationSidebar
 )
 
 // Lengths at 100 % scale.
@@ -37,24 +36,24 @@ const (
 	minPageWidthForSidebar  = 960
 )
 
-// FormFor returns the form for a window of the given width.
-func FormFor(width float32, hasMouse bool) Form {
+// NavigationFormFor returns the form for a window of the given width.
+func NavigationFormFor(width float32, hasMouse bool) NavigationForm {
 	switch {
 	case hasMouse && width >= theme.Scaled(sidebarWidth+minPageWidthForSidebar):
-		return Sidebar
+		return NavigationSidebar
 	case width >= theme.Scaled(railWidth+minPageWidth):
-		return Rail
+		return NavigationRail
 	}
-	return BottomBar
+	return NavigationBottomBar
 }
 
 // Thickness returns the width of a rail or a sidebar, or the height of a bottom bar.
-func (f Form) Thickness() float32 {
-	return theme.Scaled([...]float32{Rail: railWidth, BottomBar: bottomBarHeight, Sidebar: sidebarWidth}[f])
+func (f NavigationForm) Thickness() float32 {
+	return theme.Scaled([...]float32{NavigationRail: railWidth, NavigationBottomBar: bottomBarHeight, NavigationSidebar: sidebarWidth}[f])
 }
 
-// Entry is one place.
-type Entry struct {
+// NavigationEntry is one place.
+type NavigationEntry struct {
 	ID    string
 	Icon  icons.Name
 	Label string
@@ -69,22 +68,22 @@ type Entry struct {
 	IsSelected bool
 }
 
-// Model is all that the navigation shows.
-type Model struct {
-	Form Form
+// NavigationModel is all that the navigation shows.
+type NavigationModel struct {
+	Form NavigationForm
 	// Size is that of the window.
 	Size    fyne.Size
 	Office  string
-	Emblem  []byte // see NewMark
-	Entries []Entry
+	Emblem  []byte // see NewProductMark
+	Entries []NavigationEntry
 	// Account is at the end of a rail or a sidebar, and in the menu of a bottom bar.
-	Account Entry
+	Account NavigationEntry
 	// Help is above Account in a sidebar.
-	Help Entry
+	Help NavigationEntry
 }
 
-// New builds the navigation. open gets the ID of a pressed entry. Entries that do not fit are in a menu on c.
-func New(m Model, c fyne.Canvas, open func(id string)) fyne.CanvasObject {
+// NewNavigation builds the navigation. open gets the ID of a pressed entry. Entries that do not fit are in a menu on c.
+func NewNavigation(m NavigationModel, c fyne.Canvas, open func(id string)) fyne.CanvasObject {
 	shown, rest := m.split()
 	var items []fyne.CanvasObject
 	for _, e := range shown {
@@ -98,10 +97,10 @@ func New(m Model, c fyne.Canvas, open func(id string)) fyne.CanvasObject {
 		}
 		items = append(items, newItem(more, m.Form, func() { widget.ShowMenu(c, menu...) }))
 	}
-	if m.Form == BottomBar {
+	if m.Form == NavigationBottomBar {
 		return widget.NewBar(widget.Column(0, widget.Divider(), widget.WithPadding(margin, 4, container.NewGridWithRows(1, items...))))
 	}
-	top := widget.Column(0, m.buildBrand(NewMark(m.Emblem)), widget.Column(gap, items...))
+	top := widget.Column(0, m.buildBrand(NewProductMark(m.Emblem)), widget.Column(gap, items...))
 	bottom := widget.Column(gap)
 	for _, e := range m.lastEntries() {
 		bottom.Add(newItem(e, m.Form, func() { open(e.ID) }))
@@ -111,27 +110,29 @@ func New(m Model, c fyne.Canvas, open func(id string)) fyne.CanvasObject {
 }
 
 // lastEntries returns those at the end of a rail or a sidebar.
-func (m Model) lastEntries() []Entry {
-	if m.Form == Sidebar && m.Help.ID != "" {
-		return []Entry{m.Help, m.Account}
+func (m NavigationModel) lastEntries() []NavigationEntry {
+	if m.Form == NavigationSidebar && m.Help.ID != "" {
+		return []NavigationEntry{m.Help, m.Account}
 	}
-	return []Entry{m.Account}
+	return []NavigationEntry{m.Account}
 }
 
 // buildBrand returns the mark, and in a sidebar the name of the office.
-func (m Model) buildBrand(brand fyne.CanvasObject) fyne.CanvasObject {
-	if m.Form == Sidebar {
+func (m NavigationModel) buildBrand(brand fyne.CanvasObject) fyne.CanvasObject {
+	if m.Form == NavigationSidebar {
 		style := widget.Style{Size: theme.SmallTextSize, Bold: true, Color: theme.TextOnNavigation, MaxLines: 4}
 		brand = widget.Row(10, 1, brand, widget.NewText(m.Office, style))
 	}
 	return widget.WithPadding(margin, (brandHeight-markSize-margin)/2, brand)
 }
 
-func moreEntry() Entry { return Entry{Icon: icons.Menu, Label: i18n.T("common.more")} }
+func moreEntry() NavigationEntry {
+	return NavigationEntry{Icon: icons.Menu, Label: i18n.T("common.more")}
+}
 
 // split returns the entries that fit, and those for the menu.
-func (m Model) split() (shown, rest []Entry) {
-	if m.Form == BottomBar {
+func (m NavigationModel) split() (shown, rest []NavigationEntry) {
+	if m.Form == NavigationBottomBar {
 		for _, e := range m.Entries {
 			if e.IsFrequent && float32(len(shown)+2)*theme.Scaled(bottomEntryWidth) <= m.Size.Width {
 				shown = append(shown, e)
@@ -141,11 +142,11 @@ func (m Model) split() (shown, rest []Entry) {
 		}
 		return shown, append(rest, m.Account)
 	}
-	height := func(e Entry) float32 {
+	height := func(e NavigationEntry) float32 {
 		return newItem(e, m.Form, nil).HeightFor(m.Form.Thickness()-theme.Scaled(2*margin)) + theme.Scaled(gap)
 	}
 	margins := theme.Scaled(2 * margin)
-	free := m.Size.Height - margins - widget.HeightFor(m.buildBrand(NewMark(nil)), m.Form.Thickness()-margins)
+	free := m.Size.Height - margins - widget.HeightFor(m.buildBrand(NewProductMark(nil)), m.Form.Thickness()-margins)
 	for _, e := range m.lastEntries() {
 		free -= height(e)
 	}
@@ -157,8 +158,8 @@ func (m Model) split() (shown, rest []Entry) {
 	return m.Entries, nil
 }
 
-// NewMark returns the office's emblem, a PNG image, at the size of a button. Without one it shows the program's icon.
-func NewMark(emblem []byte) fyne.CanvasObject {
+// NewProductMark returns the office's emblem, a PNG image, at the size of a button. Without one it shows the program's icon.
+func NewProductMark(emblem []byte) fyne.CanvasObject {
 	size := fyne.NewSquareSize(theme.Scaled(markSize))
 	if picture, err := png.Decode(bytes.NewReader(emblem)); err == nil {
 		mark := &canvas.Image{Image: picture, FillMode: canvas.ImageFillContain}

@@ -1,4 +1,4 @@
-package dropdown
+package input
 
 import (
 	"fyne.io/fyne/v2"
@@ -19,13 +19,13 @@ type DropDown struct {
 	Placeholder string
 
 	label    *widget.Text
-	options  []Option
+	options  []MenuOption
 	selected int
 	popup    Popup // opens instead of the options; may be nil
 }
 
-// New creates a drop-down with a label above it. The label may be empty. selected is an index into options, or -1.
-func New(label string, options []Option, selected int, onSelected func(index int)) *DropDown {
+// NewDropDown creates a drop-down with a label above it. The label may be empty. selected is an index into options, or -1.
+func NewDropDown(label string, options []MenuOption, selected int, onSelected func(index int)) *DropDown {
 	d := &DropDown{OnSelected: onSelected, options: options, selected: selected, label: widget.NewText(label, widget.StyleSecondary)}
 	d.OnPress = d.open
 	d.ExtendBaseWidget(d)
@@ -37,10 +37,10 @@ type Popup interface {
 	ShowBelow(anchor fyne.CanvasObject)
 }
 
-// NewField creates a drop-down that shows text, or placeholder if text is empty, and opens popup. It does not change by
+// NewDropDownField creates a drop-down that shows text, or placeholder if text is empty, and opens popup. It does not change by
 // itself: create another one for a new value.
-func NewField(label, text, placeholder string, popup Popup) *DropDown {
-	d := New(label, Labels(text), 0, nil)
+func NewDropDownField(label, text, placeholder string, popup Popup) *DropDown {
+	d := NewDropDown(label, MenuLabels(text), 0, nil)
 	if d.Placeholder, d.popup = placeholder, popup; text == "" {
 		d.selected = -1
 	}
@@ -57,7 +57,7 @@ func (d *DropDown) Selected() int { return d.selected }
 func (d *DropDown) SetSelected(index int) { d.SetOptions(d.options, index) }
 
 // SetOptions replaces the options and the selection without calling OnSelected.
-func (d *DropDown) SetOptions(options []Option, selected int) {
+func (d *DropDown) SetOptions(options []MenuOption, selected int) {
 	d.options, d.selected = options, selected
 	d.Refresh()
 }

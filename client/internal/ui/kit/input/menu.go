@@ -1,4 +1,4 @@
-package dropdown
+package input
 
 import (
 	"slices"
@@ -8,7 +8,6 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -22,16 +21,16 @@ const (
 	maxVisibleOptions = 60
 )
 
-// Option is one entry of a Menu or DropDown.
-type Option struct {
+// MenuOption is one entry of a Menu or DropDown.
+type MenuOption struct {
 	Label string
 	// Detail is an optional second line, such as a job title or an explanation. The search includes it.
 	Detail string
 }
 
-// Labels returns options that have only a label.
-func Labels(labels ...string) []Option {
-	options := make([]Option, len(labels))
+// MenuLabels returns options that have only a label.
+func MenuLabels(labels ...string) []MenuOption {
+	options := make([]MenuOption, len(labels))
 	for i, label := range labels {
 		options[i].Label = label
 	}
@@ -40,7 +39,7 @@ func Labels(labels ...string) []Option {
 
 // Menu is a list of options that opens next to a control. A long list has a search field, which ignores accents.
 type Menu struct {
-	Options []Option
+	Options []MenuOption
 	// Selected holds the indexes of the options that have a check mark.
 	Selected []int
 	// Multiple keeps the menu open after a pick, which then toggles the option's check mark.
@@ -57,7 +56,7 @@ type Menu struct {
 type openMenu struct {
 	Menu
 	popup  *popup
-	search *input.TextField // nil for a short list
+	search *TextField // nil for a short list
 	list   *fyne.Container
 	rows   []*MenuRow
 }
@@ -96,8 +95,8 @@ func (m *openMenu) width() float32 {
 	return min(max(width/theme.Scale()+84, 200), 440)
 }
 
-func (m *openMenu) newSearchField() *input.TextField {
-	f := input.NewSearchField("common.search")
+func (m *openMenu) newSearchField() *TextField {
+	f := NewSearchField("common.search")
 	f.OnChanged = func(query string) {
 		m.filter(query)
 		m.popup.scroll.ScrollToTop()

@@ -1,4 +1,4 @@
-package dropdown
+package input
 
 import (
 	"cmp"
@@ -9,7 +9,6 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
@@ -68,10 +67,10 @@ func (c *openCalendar) moveTo(day time.Time) {
 	}
 	c.cursor = day
 	first := day.AddDate(0, 0, 1-day.Day())
-	days := make([]input.CalendarDayState, first.AddDate(0, 1, -1).Day())
+	days := make([]CalendarDayState, first.AddDate(0, 1, -1).Day())
 	for i := range days {
 		d := first.AddDate(0, 0, i)
-		days[i] = input.CalendarDayState{IsDayOff: d.Weekday() == time.Saturday || d.Weekday() == time.Sunday, IsToday: sameDay(d, today),
+		days[i] = CalendarDayState{IsDayOff: d.Weekday() == time.Saturday || d.Weekday() == time.Sunday, IsToday: sameDay(d, today),
 			Selected: sameDay(d, c.Selected), Disabled: c.NoPast && d.Before(today)}
 	}
 	if c.DaysOff != nil {
@@ -80,7 +79,7 @@ func (c *openCalendar) moveTo(day time.Time) {
 			days[i].IsDayOff = daysOff[i]
 		}
 	}
-	month := input.NewMonthCalendar(strings.Fields(i18n.T("date.week")), (int(first.Weekday())+6)%7, days, func(n int) { c.pick(first.AddDate(0, 0, n-1)) })
+	month := NewMonthCalendar(strings.Fields(i18n.T("date.week")), (int(first.Weekday())+6)%7, days, func(n int) { c.pick(first.AddDate(0, 0, n-1)) })
 	c.title.SetText(i18n.T("search_meetings.month", first.Format("01/2006")))
 	if c.grid.Objects = []fyne.CanvasObject{month}; c.NoneLabel != "" {
 		c.grid.Objects = append(c.grid.Objects, widget.NewButton(c.NoneLabel, widget.ButtonPlain, func() { c.pick(time.Time{}) }))

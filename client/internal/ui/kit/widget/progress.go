@@ -1,5 +1,4 @@
-// Package progress shows how far an operation has come: a Bar, or a Row with a title and buttons.
-package progress
+package widget
 
 import (
 	"fyne.io/fyne/v2"
@@ -9,36 +8,35 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 )
 
-// State is the state of the operation shown in a Row.
-type State int
+// ProgressState is the state of the operation shown in a ProgressRow.
+type ProgressState int
 
 // Progress states.
 const (
-	Running State = iota
+	Running ProgressState = iota
 	Done
 	Failed
 	Warning // done, but the user must check the result
 )
 
-// Bar is a plain bar that shows a fraction.
-type Bar struct {
+// ProgressBar is a plain bar that shows a fraction.
+type ProgressBar struct {
 	fynewidget.BaseWidget
 	fraction float32
 	color    fyne.ThemeColorName
 }
 
-// NewBar creates a bar that is 8 units high, in the accent colour.
-func NewBar() *Bar {
-	b := &Bar{color: theme.AccentColor}
+// NewProgressBar creates a bar that is 8 units high, in the accent colour.
+func NewProgressBar() *ProgressBar {
+	b := &ProgressBar{color: theme.AccentColor}
 	b.ExtendBaseWidget(b)
 	return b
 }
 
 // Set sets the fraction, clamped to 0..1, and the theme colour. Without a colour the bar keeps its space but is invisible.
-func (b *Bar) Set(fraction float32, color fyne.ThemeColorName) {
+func (b *ProgressBar) Set(fraction float32, color fyne.ThemeColorName) {
 	fraction = min(max(fraction, 0), 1)
 	if b.fraction == fraction && b.color == color {
 		return
@@ -48,7 +46,7 @@ func (b *Bar) Set(fraction float32, color fyne.ThemeColorName) {
 }
 
 // CreateRenderer implements fyne.Widget.
-func (b *Bar) CreateRenderer() fyne.WidgetRenderer {
+func (b *ProgressBar) CreateRenderer() fyne.WidgetRenderer {
 	background, part := render.NewRect(), render.NewRect()
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
@@ -63,8 +61,8 @@ func (b *Bar) CreateRenderer() fyne.WidgetRenderer {
 	return render.NewRenderer(b, layout, minSize, refresh, background, part)
 }
 
-// Row shows an operation such as an upload: its title, its progress or error, and a cancel or retry button.
-type Row struct {
+// ProgressRow shows an operation such as an upload: its title, its progress or error, and a cancel or retry button.
+type ProgressRow struct {
 	fynewidget.BaseWidget
 	// OnCancel is called to stop a running operation, and OnRetry to repeat a failed one. A nil callback hides its
 	// button.
@@ -72,36 +70,36 @@ type Row struct {
 	OnRetry  func()
 
 	icon                      icons.Name
-	title, detail             *widget.Text
-	bar                       *Bar
-	state                     State
-	cancelButton, retryButton *widget.IconButton
-	visibleButton             *widget.IconButton
+	title, detail             *Text
+	bar                       *ProgressBar
+	state                     ProgressState
+	cancelButton, retryButton *IconButton
+	visibleButton             *IconButton
 }
 
-// NewRow creates a row with zero progress.
-func NewRow(icon icons.Name, title string) *Row {
-	r := &Row{icon: icon, title: widget.NewText(title, widget.StyleBody), detail: widget.NewText("", widget.StyleSecondary), bar: NewBar()}
-	r.cancelButton = widget.NewIconButton(icons.X, i18n.T("common.cancel"), func() { render.CallIfSet(r.OnCancel) })
-	r.retryButton = widget.NewIconButton(icons.RefreshCw, i18n.T("common.retry"), func() { render.CallIfSet(r.OnRetry) })
+// NewProgressRow creates a row with zero progress.
+func NewProgressRow(icon icons.Name, title string) *ProgressRow {
+	r := &ProgressRow{icon: icon, title: NewText(title, StyleBody), detail: NewText("", StyleSecondary), bar: NewProgressBar()}
+	r.cancelButton = NewIconButton(icons.X, i18n.T("common.cancel"), func() { render.CallIfSet(r.OnCancel) })
+	r.retryButton = NewIconButton(icons.RefreshCw, i18n.T("common.retry"), func() { render.CallIfSet(r.OnRetry) })
 	r.ExtendBaseWidget(r)
 	return r
 }
 
 // Set updates the state, the fraction done (0 to 1) and the detail text.
-func (r *Row) Set(state State, fraction float32, detail string) {
+func (r *ProgressRow) Set(state ProgressState, fraction float32, detail string) {
 	same := r.state == state && r.bar.fraction == min(max(fraction, 0), 1) && r.detail.Text() == detail
 	if r.state = state; same && r.button() == r.visibleButton {
 		return
 	}
-	color := map[State]fyne.ThemeColorName{Running: theme.AccentColor, Done: theme.PositiveColor, Failed: theme.NegativeColor, Warning: theme.NoticeColor}[state]
+	color := map[ProgressState]fyne.ThemeColorName{Running: theme.AccentColor, Done: theme.PositiveColor, Failed: theme.NegativeColor, Warning: theme.NoticeColor}[state]
 	r.bar.Set(fraction, color)
 	r.detail.SetText(detail)
 	r.visibleButton = r.button()
 	r.Refresh()
 }
 
-func (r *Row) button() *widget.IconButton {
+func (r *ProgressRow) button() *IconButton {
 	switch {
 	case r.state == Running && r.OnCancel != nil:
 		return r.cancelButton
@@ -112,7 +110,7 @@ func (r *Row) button() *widget.IconButton {
 	}
 }
 
-// progressMetrics holds the text layout of a Row at one width.
+// progressMetrics holds the text layout of a ProgressRow at one width.
 type progressMetrics struct {
 	textX, textWidth          float32
 	titleHeight, detailHeight float32
@@ -120,7 +118,7 @@ type progressMetrics struct {
 	height                    float32
 }
 
-func (r *Row) measure(width float32) progressMetrics {
+func (r *ProgressRow) measure(width float32) progressMetrics {
 	p := progressMetrics{textX: theme.Scaled(16 + 28 + 14)}
 	p.textWidth = width - p.textX - theme.Scaled(16)
 	high := theme.Scaled(28)
@@ -128,7 +126,7 @@ func (r *Row) measure(width float32) progressMetrics {
 		p.textWidth -= b.MinSize().Width
 		high = max(high, b.MinSize().Height)
 	}
-	if p.textWidth < widget.MinTextWidth {
+	if p.textWidth < MinTextWidth {
 		p.textX, p.textWidth, p.headerHeight = theme.Scaled(16), width-2*theme.Scaled(16), high+theme.Scaled(8)
 	}
 	p.textWidth = max(p.textWidth, 1)
@@ -142,10 +140,10 @@ func (r *Row) measure(width float32) progressMetrics {
 }
 
 // HeightFor implements Wrapping.
-func (r *Row) HeightFor(width float32) float32 { return r.measure(width).height }
+func (r *ProgressRow) HeightFor(width float32) float32 { return r.measure(width).height }
 
 // CreateRenderer implements fyne.Widget.
-func (r *Row) CreateRenderer() fyne.WidgetRenderer {
+func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
 	background, icon := render.NewRect(), render.NewIconRaster()
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
@@ -162,14 +160,14 @@ func (r *Row) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(r.title, p.textX, y, p.textWidth, p.titleHeight)
 		render.Place(r.detail, p.textX, y+p.titleHeight, p.textWidth, p.detailHeight)
 		render.Place(r.bar, p.textX, y+p.titleHeight+p.detailHeight+theme.Scaled(6), p.textWidth, theme.Scaled(8))
-		for _, b := range []*widget.IconButton{r.cancelButton, r.retryButton} {
+		for _, b := range []*IconButton{r.cancelButton, r.retryButton} {
 			m := b.MinSize()
 			render.Place(b, size.Width-m.Width-theme.Scaled(8), middle-m.Height/2, m.Width, m.Height)
 		}
 	}
 	refresh := func() {
 		border, ink, name := theme.SeparatorColor, theme.AccentColor, r.icon
-		detail := widget.StyleSecondary
+		detail := StyleSecondary
 		switch r.state {
 		case Done:
 			ink, name = theme.PositiveColor, icons.CircleCheck
@@ -186,13 +184,13 @@ func (r *Row) CreateRenderer() fyne.WidgetRenderer {
 		r.cancelButton.Hidden, r.retryButton.Hidden = r.button() != r.cancelButton, r.button() != r.retryButton
 	}
 	minSize := func() fyne.Size {
-		w := float32(widget.MinWrapWidth)
+		w := float32(MinWrapWidth)
 		return fyne.NewSize(w, r.HeightFor(max(w, r.Size().Width)))
 	}
 	return render.NewRenderer(r, layout, minSize, refresh, background, icon.Raster, r.title, r.detail, r.bar, r.cancelButton, r.retryButton)
 }
 
 // Parts returns the row's buttons; at most one is visible.
-func (r *Row) Parts() []fyne.CanvasObject {
+func (r *ProgressRow) Parts() []fyne.CanvasObject {
 	return []fyne.CanvasObject{r.cancelButton, r.retryButton}
 }

@@ -1,4 +1,4 @@
-package navigation
+package pane
 
 import (
 	"strconv"
@@ -11,21 +11,21 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Item is the button of an Entry.
-type Item struct {
+// NavigationItem is the button of an NavigationEntry.
+type NavigationItem struct {
 	widget.Pressable
-	entry Entry
-	form  Form
+	entry NavigationEntry
+	form  NavigationForm
 	label *widget.Text
 }
 
 // Lengths at 100 % scale.
 const countSize, sidebarIndent = 24, 46
 
-func newItem(e Entry, form Form, onPress func()) *Item {
-	i := &Item{entry: e, form: form}
+func newItem(e NavigationEntry, form NavigationForm, onPress func()) *NavigationItem {
+	i := &NavigationItem{entry: e, form: form}
 	style := widget.StyleSmall.Centered()
-	if form == Sidebar {
+	if form == NavigationSidebar {
 		style = widget.StyleBody
 	}
 	_, style.Color = i.colors()
@@ -36,16 +36,16 @@ func newItem(e Entry, form Form, onPress func()) *Item {
 }
 
 // Selected reports whether the entry's place is shown.
-func (i *Item) Selected() bool { return i.entry.IsSelected }
+func (i *NavigationItem) Selected() bool { return i.entry.IsSelected }
 
 // Label returns the name of the place.
-func (i *Item) Label() string { return i.entry.Label }
+func (i *NavigationItem) Label() string { return i.entry.Label }
 
-func (i *Item) colors() (fill, text fyne.ThemeColorName) {
+func (i *NavigationItem) colors() (fill, text fyne.ThemeColorName) {
 	switch {
-	case i.form == BottomBar && i.Selected():
+	case i.form == NavigationBottomBar && i.Selected():
 		return theme.AccentBackground, theme.AccentColor
-	case i.form == BottomBar:
+	case i.form == NavigationBottomBar:
 		return "", theme.Foreground
 	case i.Selected():
 		return theme.PageBackground, theme.NavigationBackground
@@ -54,27 +54,27 @@ func (i *Item) colors() (fill, text fyne.ThemeColorName) {
 }
 
 // HeightFor implements widget.HeightForWidthProvider. It measures the label in bold, so that selecting moves nothing.
-func (i *Item) HeightFor(width float32) float32 {
+func (i *NavigationItem) HeightFor(width float32) float32 {
 	style := i.label.Style()
 	style.Bold = true
 	bold := widget.NewText(i.entry.Label, style)
 	switch i.form {
-	case BottomBar:
+	case NavigationBottomBar:
 		return theme.Scaled(bottomBarHeight-8) - 1
-	case Sidebar:
+	case NavigationSidebar:
 		return max(theme.ScaledControl(51), bold.HeightFor(width-theme.Scaled(sidebarIndent))+theme.Scaled(8))
 	}
 	return bold.HeightFor(width) + theme.Scaled(theme.IconSize+21)
 }
 
 // CreateRenderer implements fyne.Widget.
-func (i *Item) CreateRenderer() fyne.WidgetRenderer {
+func (i *NavigationItem) CreateRenderer() fyne.WidgetRenderer {
 	background, icon, circle, count := render.NewRect(), render.NewIconRaster(), render.NewRect(), &canvas.Text{}
 	layout := func(size fyne.Size) {
 		background.Resize(size)
 		side, countSide := theme.Scaled(theme.IconSize), theme.Scaled(countSize)
 		countAt := fyne.NewPos(size.Width/2+side/2, theme.Scaled(3))
-		if indent := theme.Scaled(sidebarIndent); i.form == Sidebar {
+		if indent := theme.Scaled(sidebarIndent); i.form == NavigationSidebar {
 			h := i.label.HeightFor(size.Width - indent)
 			render.Place(icon, (indent-side)/2, (size.Height-side)/2, side, side)
 			render.Place(i.label, indent, (size.Height-h)/2, size.Width-indent, h)
@@ -96,7 +96,7 @@ func (i *Item) CreateRenderer() fyne.WidgetRenderer {
 		fill, ink := i.colors()
 		var focusRing fyne.ThemeColorName
 		if i.HasFocus {
-			focusRing = map[bool]fyne.ThemeColorName{true: theme.AccentColor, false: theme.CountBackground}[i.form == BottomBar]
+			focusRing = map[bool]fyne.ThemeColorName{true: theme.AccentColor, false: theme.CountBackground}[i.form == NavigationBottomBar]
 		}
 		render.StyleRect(background, fill, focusRing, 3, 10)
 		render.StyleRect(circle, theme.CountBackground, "", 0, countSize/2)

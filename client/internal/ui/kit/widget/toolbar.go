@@ -1,4 +1,4 @@
-package bar
+package widget
 
 import (
 	"fyne.io/fyne/v2"
@@ -7,7 +7,6 @@ import (
 
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 )
 
 // Toolbar is a bottom bar that shows the first of its variants that fits its width, or the last if none does. A
@@ -58,6 +57,6 @@ func (t *Toolbar) CreateRenderer() fyne.WidgetRenderer {
 		render.StyleRect(background, theme.CardBackground, "", 0, 0)
 		line.StrokeColor, line.StrokeWidth = theme.Color(theme.SeparatorColor), 1
 	}
-	d.OnMinSize = func() fyne.Size { return fyne.NewSize(widget.MinWrapWidth, theme.Scaled(NormalHeight)) }
+	d.OnMinSize = func() fyne.Size { return fyne.NewSize(MinWrapWidth, theme.Scaled(NormalHeight)) }
 	return d.Init()
 }
