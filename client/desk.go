@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen"
 	"phonghop/client/internal/ui/deskscreen/administration"
 	"phonghop/client/internal/ui/deskscreen/consultation"
@@ -112,8 +113,8 @@ func (t *dropTarget) Close() {
 }
 
 // pickFiles returns a function that lets the user choose one file or, if multiple is true, several files of the given types.
-func pickFiles(on fyne.Window, multiple bool, extensions ...string) func(onChosen func([]admin.File)) {
-	return func(onChosen func([]admin.File)) {
+func pickFiles(on fyne.Window, multiple bool, extensions ...string) func(onChosen func([]desk.File)) {
+	return func(onChosen func([]desk.File)) {
 		filepicker.FileDialogs{Window: on, Extensions: extensions}.Pick(multiple, onChosen)
 	}
 }

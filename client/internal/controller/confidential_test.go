@@ -10,7 +10,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/library"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/server/servertest"
@@ -153,7 +153,7 @@ func TestBlockedDocumentIsNotWaitingForItsDownload(t *testing.T) { // [A23]
 	r, secretary, d := servertest.New(t), startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	file := samplePDF("Báo cáo", 1)
-	plain, other := openTestMeetingWith(secretary, file), admin.ItemForm{Title: "Nhân sự", Kind: meeting.ItemReport, Restricted: true}
+	plain, other := openTestMeetingWith(secretary, file), desk.ItemForm{Title: "Nhân sự", Kind: meeting.ItemReport, Restricted: true}
 	item, err := secretary.MeetingAdmin.AddItem(plain.id, other, "")
 	secretary.mustSucceed(err)
 	copied, err := secretary.Library.Copy(library.Source{Place: library.Place{MeetingID: plain.id, Item: plain.item}, Document: plain.doc}, library.Place{MeetingID: plain.id, Item: item})
@@ -216,7 +216,7 @@ func TestCopiedMeetingKeepsTheTimeOfRecall(t *testing.T) {
 	d.signIn(r, servertest.Secretary, false)
 	file := samplePDF("Báo cáo", 1)
 	file.Handling.Recall = meeting.RecallAfterItem
-	id, err := d.MeetingAdmin.CopyMeeting(openTestMeetingWith(d, file).id, admin.MeetingForm{Title: "Phiên sau"}, admin.CopyOptions{OtherItems: true, OtherDocuments: true})
+	id, err := d.MeetingAdmin.CopyMeeting(openTestMeetingWith(d, file).id, desk.MeetingForm{Title: "Phiên sau"}, desk.CopyOptions{OtherItems: true, OtherDocuments: true})
 	d.mustSucceed(err)
 	d.waitFor("the copy", func() bool {
 		v := d.Agenda.Meeting(id)

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/signing"
 	"phonghop/server/servertest"
@@ -43,11 +43,11 @@ func sendConsultation(t *testing.T, r *servertest.Room) (id string, secretary, c
 	secretary.mustSucceed(awaitError(func(done func(error)) {
 		secretary.Device.Send(protocol.RenameRoom.With(roster.SetRoomName{Name: "Ủy ban nhân dân xã Tân Minh"}).Call, nil, done)
 	}))
-	desk := consultations.Desk{Service: secretary.Consultations}
-	id, err := desk.Save("", consultations.Draft{Leader: servertest.Chair, Chairman: servertest.Chair, PlanConsultation: meeting.PlanConsultation{
+	opinions := consultations.Desk{Service: secretary.Consultations}
+	id, err := opinions.Save("", consultations.Draft{Leader: servertest.Chair, Chairman: servertest.Chair, PlanConsultation: meeting.PlanConsultation{
 		Title: "Kế hoạch phòng, chống thiên tai", Questions: []string{"Thông qua dự thảo Kế hoạch", "Bố trí 350 triệu đồng"}, Workdays: 2}})
 	secretary.mustSucceed(err)
-	secretary.mustSucceed(desk.SetMembers(id, []meeting.PersonID{servertest.Chair, servertest.Delegate, servertest.Guest}))
+	secretary.mustSucceed(opinions.SetMembers(id, []meeting.PersonID{servertest.Chair, servertest.Delegate, servertest.Guest}))
 	secretary.MeetingAdmin.AttachFile(id, meeting.ConsultationItem, samplePDF("Tờ trình", 2))
 	// The questions are in the item's stream, which arrives one round trip after the consultation's own.
 	secretary.waitForConsultation(id, "the stored draft", func(v consultations.View) bool {
@@ -74,7 +74,7 @@ func TestConsultationFromDraftToNextAgenda(t *testing.T) { // [Y2] [Y3] [Y5] [Y6
 	r := servertest.New(t)
 	id, secretary, chair, member := sendConsultation(t, r)
 	uploaded := make(chan secretariat.AnswerFile, 1)
-	member.Consultations.UploadAnswerFile(id, samplePDF("Góp ý", 1), func(f secretariat.AnswerFile, _ admin.Upload) { uploaded <- f })
+	member.Consultations.UploadAnswerFile(id, samplePDF("Góp ý", 1), func(f secretariat.AnswerFile, _ desk.Upload) { uploaded <- f })
 	member.waitFor("the upload", func() bool { return len(uploaded) > 0 })
 	member.mustSucceed(member.Device.Submit(id, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{2}, Remark: "Đề nghị 300 triệu đồng."}}, File: <-uploaded, Late: true}))
 	member.waitForConsultation(id, "the acknowledgement", func(v consultations.View) bool { return !v.IsUnsent })
@@ -94,17 +94,17 @@ func TestConsultationFromDraftToNextAgenda(t *testing.T) { // [Y2] [Y3] [Y5] [Y6
 	signedForm := chair.readOfficial(t, officialdocs.Target{Meeting: id, Ref: meeting.OfficialRef{Item: meeting.ConsultationItem}, Hash: v.AnswerDocuments[0].Hash})
 	issueSummary(t, r, id, secretary, chair)
 
-	desk := consultations.Desk{Service: secretary.Consultations}
-	next, err := secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng sau"})
+	opinions := consultations.Desk{Service: secretary.Consultations}
+	next, err := secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Phiên họp tháng sau"})
 	secretary.mustSucceed(err)
 	secretary.waitFor("the offer", func() bool {
-		offers := desk.Offers(next)
+		offers := opinions.Offers(next)
 		return len(offers) == 1 && offers[0].SummaryHash != "" && secretary.Device.SessionView().PendingCommandCount == 0
 	})
-	secretary.mustSucceed(awaitError(func(done func(error)) { desk.AddToAgenda(next, desk.Offers(next)[0], done) }))
+	secretary.mustSucceed(awaitError(func(done func(error)) { opinions.AddToAgenda(next, opinions.Offers(next)[0], done) }))
 	secretary.waitFor("the item with the summary", func() bool {
 		items := secretary.Agenda.Meeting(next).Items
-		return len(items) == 2 && len(items[0].Documents) == 1 && strings.HasSuffix(items[0].Documents[0].Title, "số 01/BC-UBND") && len(desk.Offers("another")) == 0
+		return len(items) == 2 && len(items[0].Documents) == 1 && strings.HasSuffix(items[0].Documents[0].Title, "số 01/BC-UBND") && len(opinions.Offers("another")) == 0
 	})
 	secretary.waitFor("the vote on the question that did not pass, with the request's documents", func() bool {
 		s := secretary.Device.SessionView().Meetings[next]
@@ -170,8 +170,8 @@ func TestDraftOfABodyIsUpdatedAndTakenOver(t *testing.T) { // [Y2] [Y8]
 	secretary.mustSucceed(secretary.changeOrg(org.Change{Bodies: []org.Body{{ID: "b", Name: "Ủy ban",
 		Members: []org.Membership{{Person: servertest.Chair, Role: org.Chairman}, {Person: servertest.Delegate}}}}}))
 	secretary.waitFor("the body", func() bool { return len(secretary.RoomAdmin.Org().Room.Org.Bodies) == 1 })
-	desk := consultations.Desk{Service: secretary.Consultations}
-	id, err := desk.Save("", consultations.Draft{Body: "b", PlanConsultation: meeting.PlanConsultation{Title: "Kế hoạch", Questions: []string{"Thông qua"}, Workdays: 2}})
+	opinions := consultations.Desk{Service: secretary.Consultations}
+	id, err := opinions.Save("", consultations.Draft{Body: "b", PlanConsultation: meeting.PlanConsultation{Title: "Kế hoạch", Questions: []string{"Thông qua"}, Workdays: 2}})
 	secretary.mustSucceed(err)
 	awaitDraft := func(differs bool) {
 		secretary.waitForConsultation(id, "the members", func(v consultations.View) bool {
@@ -179,11 +179,11 @@ func TestDraftOfABodyIsUpdatedAndTakenOver(t *testing.T) { // [Y2] [Y8]
 		})
 	}
 	awaitDraft(false)
-	secretary.mustSucceed(desk.SetMembers(id, []meeting.PersonID{servertest.Guest}))
+	secretary.mustSucceed(opinions.SetMembers(id, []meeting.PersonID{servertest.Guest}))
 	awaitDraft(true)
-	secretary.mustSucceed(desk.UseBodyMembers(id))
+	secretary.mustSucceed(opinions.UseBodyMembers(id))
 	awaitDraft(false)
-	if d := desk.Draft(id); d.Leader != servertest.Chair || d.Chairman != servertest.Chair {
+	if d := opinions.Draft(id); d.Leader != servertest.Chair || d.Chairman != servertest.Chair {
 		t.Errorf("%+v", d)
 	}
 

@@ -23,6 +23,7 @@ import (
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/conclusions"
 	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/drafts"
 	"phonghop/client/internal/feature/exports"
 	"phonghop/client/internal/feature/library"
@@ -56,7 +57,7 @@ type Controller struct {
 	Official     *officialdocs.Service
 	Requests     *requests.Service
 	Library      *library.Service
-	MeetingAdmin *admin.MeetingService
+	MeetingAdmin *desk.MeetingService
 	RoomAdmin    *admin.RoomService
 
 	Consultations *consultations.Service
@@ -83,7 +84,7 @@ func newWithBallotDelay(opt device.Options, ballotDelay func() time.Duration) *C
 	c.Conclusions = conclusions.New(c.Device)
 	c.Official = officialdocs.New(c.Device)
 	c.Requests = requests.New(c.Device)
-	c.MeetingAdmin = admin.NewMeetingService(c.Device)
+	c.MeetingAdmin = desk.NewMeetingService(c.Device)
 	c.Library = library.New(c.Device, c.MeetingAdmin)
 	c.Tasks = tasks.New(c.Device, c.MeetingAdmin)
 	c.Consultations = consultations.New(c.Device, c.MeetingAdmin)

@@ -14,7 +14,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/server/servertest"
 	"phonghop/shared/discovery"
 	"phonghop/shared/domain/meeting"
@@ -117,9 +117,9 @@ func (d *testDevice) mustSucceed(err error) {
 	}
 }
 
-func samplePDF(title string, pages int) admin.File {
+func samplePDF(title string, pages int) desk.File {
 	data := servertest.PDF(title, pages)
-	return admin.File{Name: title + ".pdf", Size: int64(len(data)), Open: func() (io.ReadCloser, error) {
+	return desk.File{Name: title + ".pdf", Size: int64(len(data)), Open: func() (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(data)), nil
 	}}
 }
@@ -138,11 +138,11 @@ func openTestMeeting(d *testDevice, pages int) testMeeting {
 	return openTestMeetingWith(d, samplePDF("Báo cáo", pages))
 }
 
-func openTestMeetingWith(d *testDevice, file admin.File) testMeeting {
+func openTestMeetingWith(d *testDevice, file desk.File) testMeeting {
 	d.t.Helper()
-	id, err := d.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 11", Place: "Hội trường", Starts: time.Now()})
+	id, err := d.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Phiên họp tháng 11", Place: "Hội trường", Starts: time.Now()})
 	d.mustSucceed(err)
-	item, err := d.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, PlannedMinutes: 20}, "")
+	item, err := d.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, PlannedMinutes: 20}, "")
 	d.mustSucceed(err)
 	for who, functions := range map[meeting.PersonID][]meeting.Role{
 		servertest.Chair: {meeting.Chair}, servertest.Delegate: nil, servertest.Screen: {meeting.Projector},
@@ -152,7 +152,7 @@ func openTestMeetingWith(d *testDevice, file admin.File) testMeeting {
 	d.MeetingAdmin.AttachFile(id, item, file)
 	d.waitFor("document", func() bool {
 		v := d.MeetingAdmin.MeetingEditorView(id)
-		if len(v.Uploads) > 0 && v.Uploads[0].Stage == admin.UploadFailed {
+		if len(v.Uploads) > 0 && v.Uploads[0].Stage == desk.UploadFailed {
 			d.t.Fatalf("upload: %s", v.Uploads[0].ErrorCode)
 		}
 		return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 && v.Status.PendingCommands == 0
@@ -305,7 +305,7 @@ func TestPendingCommandsSurviveRestart(t *testing.T) {
 	m := openTestMeeting(secretary, 1)
 	r.Stop()
 	secretary.waitFor("offline", func() bool { return secretary.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
-	extra, err := secretary.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Nội dung khác", Kind: meeting.ItemOther}, "")
+	extra, err := secretary.MeetingAdmin.AddItem(m.id, desk.ItemForm{Title: "Nội dung khác", Kind: meeting.ItemOther}, "")
 	secretary.mustSucceed(err)
 	if v := secretary.Agenda.Meeting(m.id); len(v.Items) != 2 || v.Status.PendingCommands != 1 {
 		t.Fatalf("the command is not applied optimistically: %d items, %d pending", len(v.Items), v.Status.PendingCommands)
@@ -328,30 +328,30 @@ func TestUploadShowsProgressAndFailure(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	id, err := secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Họp"})
+	id, err := secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Họp"})
 	secretary.mustSucceed(err)
-	item, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
+	item, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(err)
 
 	gate, body := make(chan struct{}), servertest.PDF("Tờ trình", 2)
-	held := admin.File{Name: "Tờ trình.PDF", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
+	held := desk.File{Name: "Tờ trình.PDF", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
 		return io.NopCloser(io.MultiReader(bytes.NewReader(body[:5]), &blockingReader{gate, bytes.NewReader(body[5:])})), nil
 	}}
 	secretary.MeetingAdmin.AttachFile(id, item, held)
 	secretary.waitFor("half way", func() bool {
 		u := secretary.MeetingAdmin.MeetingEditorView(id).Uploads
-		return len(u) == 1 && u[0].Stage == admin.UploadSending && u[0].SentBytes == 5
+		return len(u) == 1 && u[0].Stage == desk.UploadSending && u[0].SentBytes == 5
 	})
-	bad := secretary.MeetingAdmin.AttachFile(id, item, admin.File{Name: "x.pdf", Size: 3, Open: func() (io.ReadCloser, error) {
+	bad := secretary.MeetingAdmin.AttachFile(id, item, desk.File{Name: "x.pdf", Size: 3, Open: func() (io.ReadCloser, error) {
 		return io.NopCloser(strings.NewReader("abc")), nil
 	}})
-	if u := secretary.MeetingAdmin.MeetingEditorView(id).Uploads; len(u) != 2 || u[1].Stage != admin.UploadWaiting {
+	if u := secretary.MeetingAdmin.MeetingEditorView(id).Uploads; len(u) != 2 || u[1].Stage != desk.UploadWaiting {
 		t.Errorf("the second one does not wait: %+v", u)
 	}
 	close(gate)
 	secretary.waitFor("attached, and the other refused", func() bool {
 		v := secretary.MeetingAdmin.MeetingEditorView(id)
-		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 1 && v.Uploads[0].Stage == admin.UploadFailed
+		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 1 && v.Uploads[0].Stage == desk.UploadFailed
 	})
 	v := secretary.MeetingAdmin.MeetingEditorView(id)
 	if got := v.Items[0].Documents[0]; got.Title != "Tờ trình" || got.PageCount != 2 {
@@ -364,10 +364,10 @@ func TestUploadShowsProgressAndFailure(t *testing.T) {
 	if u := secretary.MeetingAdmin.MeetingEditorView(id).Uploads; len(u) != 0 {
 		t.Errorf("still listed: %+v", u)
 	}
-	secretary.MeetingAdmin.AttachFile(id, item, admin.File{Name: "gone.pdf", Size: 9, Open: func() (io.ReadCloser, error) { return nil, errors.New("gone") }})
+	secretary.MeetingAdmin.AttachFile(id, item, desk.File{Name: "gone.pdf", Size: 9, Open: func() (io.ReadCloser, error) { return nil, errors.New("gone") }})
 	secretary.waitFor("a file that cannot be read", func() bool {
 		u := secretary.MeetingAdmin.MeetingEditorView(id).Uploads
-		return len(u) == 1 && u[0].Stage == admin.UploadFailed && u[0].ErrorCode == session.CodeFileUnreadable
+		return len(u) == 1 && u[0].Stage == desk.UploadFailed && u[0].ErrorCode == session.CodeFileUnreadable
 	})
 }
 
@@ -377,17 +377,17 @@ func TestUploadWarnsOfMissingGlyphs(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	id, err := secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Họp"})
+	id, err := secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Họp"})
 	secretary.mustSucceed(err)
-	item, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
+	item, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(err)
 	body := servertest.PDF(servertest.TitlePrefixMissingGlyphs+" "+servertest.TitleSigned, 2)
-	upload := secretary.MeetingAdmin.AttachFile(id, item, admin.File{Name: "a.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
+	upload := secretary.MeetingAdmin.AttachFile(id, item, desk.File{Name: "a.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(body)), nil
 	}})
 	secretary.waitFor("attached, and told", func() bool {
 		v := secretary.MeetingAdmin.MeetingEditorView(id)
-		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 1 && v.Uploads[0].Stage == admin.UploadDone && v.Uploads[0].MissingGlyphs
+		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 1 && v.Uploads[0].Stage == desk.UploadDone && v.Uploads[0].MissingGlyphs
 	})
 	secretary.waitFor("who signed it", func() bool {
 		papers := secretary.MeetingAdmin.MeetingEditorView(id).Items[0].Documents

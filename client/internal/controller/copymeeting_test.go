@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 )
@@ -19,15 +19,15 @@ func TestCopyMeeting(t *testing.T) {
 	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(d, 2)
-	gone, err := d.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Nội dung rút", Kind: meeting.ItemDiscuss}, "")
+	gone, err := d.MeetingAdmin.AddItem(m.id, desk.ItemForm{Title: "Nội dung rút", Kind: meeting.ItemDiscuss}, "")
 	d.mustSucceed(err)
-	closed, err := d.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Công tác nhân sự", Kind: meeting.ItemVote, PlannedMinutes: 15, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}, "")
+	closed, err := d.MeetingAdmin.AddItem(m.id, desk.ItemForm{Title: "Công tác nhân sự", Kind: meeting.ItemVote, PlannedMinutes: 15, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}, "")
 	d.mustSucceed(err)
 	d.mustSucceed(d.Chair.SubmitWithUndo(m.id, meeting.SetItemState{Item: gone, To: meeting.Withdrawn, Reason: "chưa đủ hồ sơ"}))
 	d.waitFor("agenda", func() bool {
 		return len(d.MeetingAdmin.MeetingEditorView(m.id).Items) == 3 && d.MeetingAdmin.MeetingEditorView(m.id).Status.PendingCommands == 0
 	})
-	if n, ok := d.MeetingAdmin.PreviewCopy(m.id); !ok || !reflect.DeepEqual(n, admin.CopySummary{PersonCount: 3, ItemCount: 2, DocumentCount: 1}) {
+	if n, ok := d.MeetingAdmin.PreviewCopy(m.id); !ok || !reflect.DeepEqual(n, desk.CopySummary{PersonCount: 3, ItemCount: 2, DocumentCount: 1}) {
 		t.Errorf("copyable: %+v %t", n, ok)
 	}
 	if _, ok := d.MeetingAdmin.PreviewCopy("nowhere"); ok {
@@ -35,7 +35,7 @@ func TestCopyMeeting(t *testing.T) {
 	}
 	starts := time.Date(2026, 12, 23, 1, 0, 0, 0, time.UTC)
 	for _, documents := range []bool{false, true} {
-		id, err := d.MeetingAdmin.CopyMeeting(m.id, admin.MeetingForm{Title: "Phiên họp tháng 12", Starts: starts}, admin.CopyOptions{OtherItems: true, OtherDocuments: documents})
+		id, err := d.MeetingAdmin.CopyMeeting(m.id, desk.MeetingForm{Title: "Phiên họp tháng 12", Starts: starts}, desk.CopyOptions{OtherItems: true, OtherDocuments: documents})
 		d.mustSucceed(err)
 		d.waitFor("the copy", func() bool {
 			v := d.MeetingAdmin.MeetingEditorView(id)
@@ -64,7 +64,7 @@ func TestCopyMeeting(t *testing.T) {
 	if len(d.Notices()) > 0 {
 		t.Errorf("notices: %v", d.Notices())
 	}
-	if _, err := d.MeetingAdmin.CopyMeeting("nowhere", admin.MeetingForm{Title: "x"}, admin.CopyOptions{}); device.ErrorCode(err) != string(meeting.NotFound) {
+	if _, err := d.MeetingAdmin.CopyMeeting("nowhere", desk.MeetingForm{Title: "x"}, desk.CopyOptions{}); device.ErrorCode(err) != string(meeting.NotFound) {
 		t.Errorf("missing meeting: %q", err)
 	}
 }
@@ -85,7 +85,7 @@ func TestPostponedItemKeepsItsRecusals(t *testing.T) {
 		return v.PendingCommandCount == 0 && v.Meetings[m.id].Items[part].State == meeting.Postponed
 	})
 
-	next, err := d.MeetingAdmin.CopyMeeting(m.id, admin.MeetingForm{Title: "Phiên sau"}, admin.CopyOptions{Unfinished: []meeting.ItemID{part}})
+	next, err := d.MeetingAdmin.CopyMeeting(m.id, desk.MeetingForm{Title: "Phiên sau"}, desk.CopyOptions{Unfinished: []meeting.ItemID{part}})
 	d.mustSucceed(err)
 	d.waitFor("the recusal in the next meeting", func() bool {
 		v := d.Device.SessionView()
@@ -121,8 +121,8 @@ func TestRecusalFromOneSubItemDoesNotReachAnotherInTheNextMeeting(t *testing.T) 
 		return v.PendingCommandCount == 0 && v.Meetings[m.id].Items["two"].State == meeting.Postponed
 	})
 
-	options := admin.CopyOptions{Unfinished: []meeting.ItemID{"tenders", "two"}}
-	next, err := d.MeetingAdmin.CopyMeeting(m.id, admin.MeetingForm{Title: "Phiên sau"}, options)
+	options := desk.CopyOptions{Unfinished: []meeting.ItemID{"tenders", "two"}}
+	next, err := d.MeetingAdmin.CopyMeeting(m.id, desk.MeetingForm{Title: "Phiên sau"}, options)
 	d.mustSucceed(err)
 	d.waitFor("the copy", func() bool {
 		v := d.Device.SessionView()

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 )
@@ -37,13 +37,13 @@ func TestInterruptedUploadResumes(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	id, err := secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Họp"})
+	id, err := secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Họp"})
 	secretary.mustSucceed(err)
-	item, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Nội dung", Kind: meeting.ItemReport}, "")
+	item, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Nội dung", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(err)
 	body := servertest.PDF("Báo cáo", 30)
 	opened := 0
-	secretary.MeetingAdmin.AttachFile(id, item, admin.File{Name: "Báo cáo.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
+	secretary.MeetingAdmin.AttachFile(id, item, desk.File{Name: "Báo cáo.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
 		opened++
 		left := 0
 		if opened == 1 {
@@ -65,11 +65,11 @@ func TestRemovedItemsCanBeRestored(t *testing.T) {
 	r := servertest.New(t)
 	secretary, other := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	id, err := secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Họp"})
+	id, err := secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Họp"})
 	secretary.mustSucceed(err)
-	parent, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Nội dung", Kind: meeting.ItemReport}, "")
+	parent, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Nội dung", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(err)
-	child, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Nội dung con", Kind: meeting.ItemReport, Parent: parent}, "")
+	child, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Nội dung con", Kind: meeting.ItemReport, Parent: parent}, "")
 	secretary.mustSucceed(err)
 	secretary.MeetingAdmin.AttachFile(id, child, samplePDF("Tờ trình", 2))
 	secretary.MeetingAdmin.AttachFile(id, child, samplePDF("Phụ lục", 3))
@@ -123,7 +123,7 @@ func TestRotatePagesCreatesVersion(t *testing.T) {
 		v := newest()
 		return v.Number == 2 && v.Hash != before.LatestVersion().Hash && v.Name == before.LatestVersion().Name
 	})
-	secretary.mustSucceed(secretary.Device.Submit(m.id, admin.NewVersionCommand(m.item, m.doc, before.LatestVersion())))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, desk.NewVersionCommand(m.item, m.doc, before.LatestVersion())))
 	reader.waitFor("the old one again", func() bool { v := newest(); return v.Number == 3 && v.Hash == before.LatestVersion().Hash })
 	reader.MeetingAdmin.RotatePages(m.id, m.item, m.doc, nil, 90, func(err error) { errs <- err })
 	if err := <-errs; device.ErrorCode(err) != "not_allowed" {

@@ -7,7 +7,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 )
@@ -16,7 +16,7 @@ func TestDiscardCommandIsNotQueuedOffline(t *testing.T) { // [C36]
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	id, err := secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 11"})
+	id, err := secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Phiên họp tháng 11"})
 	secretary.mustSucceed(err)
 	secretary.waitFor("the draft", func() bool {
 		v := secretary.MeetingAdmin.MeetingEditorView(id)

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
 )
@@ -35,7 +35,7 @@ func TestEditAndDownloadGeneratedDocument(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	id, createErr := secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 12", Place: "Phòng số 1"})
+	id, createErr := secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Phiên họp tháng 12", Place: "Phòng số 1"})
 	secretary.mustSucceed(createErr)
 	const paper = protocol.ReportInvitation
 	var text protocol.ReportText
@@ -60,7 +60,7 @@ func TestEditAndDownloadGeneratedDocument(t *testing.T) {
 	}
 	open := func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(form.Bytes())), nil }
 	awaitResult(t, func(done func(bool, error)) {
-		secretary.RoomAdmin.SaveTemplate(paper, admin.File{Name: "Mẫu.docx", Open: open}, func(err error) { done(true, err) })
+		secretary.RoomAdmin.SaveTemplate(paper, desk.File{Name: "Mẫu.docx", Open: open}, func(err error) { done(true, err) })
 	})
 	if forms := mustFetch(secretary, protocol.ListTemplates.At()).Templates; len(forms) != 1 || forms[0].Name != "Mẫu.docx" {
 		t.Errorf("the forms: %+v", forms)

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -22,28 +22,28 @@ func TestRescheduleAndCancelReachTheInvitees(t *testing.T) { // [C38] [C39] [H14
 	secretary, chair := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	chair.signIn(r, servertest.Chair, false)
-	desk, results := secretary.MeetingAdmin, make(chan error, 1)
+	meetings, results := secretary.MeetingAdmin, make(chan error, 1)
 	done := func(err error) { results <- err }
 	secretary.Device.Send(protocol.SaveContact.With(roster.Contact{Mail: "tuong@hailam.gov.vn"}, string(servertest.Chair)).Call, nil, done)
 	secretary.mustSucceed(<-results)
-	form := admin.MeetingForm{Title: "Phiên họp tháng 11", Place: "Hội trường", Starts: time.Date(2099, 11, 24, 1, 0, 0, 0, time.UTC)}
+	form := desk.MeetingForm{Title: "Phiên họp tháng 11", Place: "Hội trường", Starts: time.Date(2099, 11, 24, 1, 0, 0, 0, time.UTC)}
 	var ids [2]string
 	for i := range ids {
 		var err error
-		ids[i], err = desk.CreateMeeting(form)
+		ids[i], err = meetings.CreateMeeting(form)
 		secretary.mustSucceed(err)
 		secretary.mustSucceed(secretary.Device.Submit(ids[i], meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}}))
 	}
 	id := ids[0]
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.Publish{}))
 	secretary.waitFor("the conflict", func() bool {
-		v := desk.MeetingEditorView(id)
+		v := meetings.MeetingEditorView(id)
 		return v.Status.PendingCommands == 0 && len(v.Conflicts) == 1 && v.Conflicts[0].SamePlace && len(v.Conflicts[0].ChairNames) == 1
 	})
 	chair.Device.OpenMeeting(id)
 	chair.waitFor("the invitation", func() bool { return chair.Agenda.Meeting(id).Invitation.NeedsAnswer() })
 	chair.mustSucceed(chair.Agenda.AnswerInvitation(id, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Đi công tác"}))
-	secretary.waitFor("the reply", func() bool { return desk.MeetingEditorView(id).InvitationResponses.AbsentCount == 1 })
+	secretary.waitFor("the reply", func() bool { return meetings.MeetingEditorView(id).InvitationResponses.AbsentCount == 1 })
 
 	form.Starts = form.Starts.AddDate(0, 0, 7)
 	secretary.Device.Send(session.Command(id, meeting.Reschedule{Place: form.Place, Starts: form.Starts, Ends: form.Ends, Reason: "Chủ tọa đi công tác"}), nil, done)
@@ -53,7 +53,7 @@ func TestRescheduleAndCancelReachTheInvitees(t *testing.T) { // [C38] [C39] [H14
 		return v.Invitation.NeedsAnswer() && v.Rescheduled.Reason == "Chủ tọa đi công tác"
 	})
 	secretary.waitFor("the first e-mail and no conflict", func() bool {
-		return len(r.SMTPServer.Messages()) == 1 && len(desk.MeetingEditorView(id).Conflicts) == 0
+		return len(r.SMTPServer.Messages()) == 1 && len(meetings.MeetingEditorView(id).Conflicts) == 0
 	})
 
 	secretary.Device.Send(session.Command(id, meeting.Cancel{Reason: "Bão"}), nil, done)
@@ -68,8 +68,8 @@ func TestNextMeetingTakesOverPostponedItemsSeatsAndTasks(t *testing.T) {
 	r := servertest.New(t)
 	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Secretary, false)
-	m, desk := openTestMeeting(d, 2), d.MeetingAdmin
-	_, err := desk.AddItem(m.id, admin.ItemForm{Title: "Nội dung khác", Kind: meeting.ItemReport}, "")
+	m, meetings := openTestMeeting(d, 2), d.MeetingAdmin
+	_, err := meetings.AddItem(m.id, desk.ItemForm{Title: "Nội dung khác", Kind: meeting.ItemReport}, "")
 	d.mustSucceed(err)
 	for _, c := range []meeting.Command{
 		meeting.SetScript{Item: m.item, Text: "Mời Sở trình bày"},
@@ -79,21 +79,21 @@ func TestNextMeetingTakesOverPostponedItemsSeatsAndTasks(t *testing.T) {
 		d.mustSucceed(d.Device.Submit(m.id, c))
 	}
 	assign := task.Assign{Ref: task.Ref{Task: "t-1"}, Description: "Rà soát", Assignee: task.Party{Person: servertest.Delegate}, Source: task.Source{Meeting: m.id, Item: m.item}}
-	d.waitFor("the commands", func() bool { return desk.MeetingEditorView(m.id).Status.PendingCommands == 0 })
+	d.waitFor("the commands", func() bool { return meetings.MeetingEditorView(m.id).Status.PendingCommands == 0 })
 	d.mustSucceed(d.Device.SubmitTask(assign))
 	d.waitFor("the old script", func() bool { script, _ := d.Chair.Script(m.id, m.item); return script != "" })
 	d.waitFor("the task", func() bool { row, ok := d.Tasks.Task("t-1"); return ok && !row.HasUnsentCommand })
-	preview, _ := desk.PreviewCopy(m.id)
-	if want := []admin.UnfinishedItem{{ID: m.item, Title: "Báo cáo kinh tế - xã hội", DocumentCount: 1}}; !slices.Equal(preview.Unfinished, want) || !preview.HasSeatPlan {
+	preview, _ := meetings.PreviewCopy(m.id)
+	if want := []desk.UnfinishedItem{{ID: m.item, Title: "Báo cáo kinh tế - xã hội", DocumentCount: 1}}; !slices.Equal(preview.Unfinished, want) || !preview.HasSeatPlan {
 		t.Fatalf("preview = %+v", preview)
 	}
-	id, err := desk.CopyMeeting(m.id, admin.MeetingForm{Title: "Phiên sau", Kind: desk.MeetingEditorView(m.id).Form.Kind}, admin.CopyOptions{Unfinished: []meeting.ItemID{m.item}, ReviewTasks: true})
+	id, err := meetings.CopyMeeting(m.id, desk.MeetingForm{Title: "Phiên sau", Kind: meetings.MeetingEditorView(m.id).Form.Kind}, desk.CopyOptions{Unfinished: []meeting.ItemID{m.item}, ReviewTasks: true})
 	d.mustSucceed(err)
 	d.waitFor("both documents", func() bool {
-		v := desk.MeetingEditorView(id)
+		v := meetings.MeetingEditorView(id)
 		return v.DocumentCount == 2 && v.Status.PendingCommands == 0
 	})
-	items, seats := desk.MeetingEditorView(id).Items, d.Device.SessionView().Meetings[id].Seating
+	items, seats := meetings.MeetingEditorView(id).Items, d.Device.SessionView().Meetings[id].Seating
 	if len(items) != 2 || items[0].Title != task.TaskReviewItemTitle || items[1].Title != "Báo cáo kinh tế - xã hội" || seats.Seats != 9 || seats.Occupant(7) != servertest.Delegate {
 		t.Errorf("items = %+v, seats = %+v", items, seats)
 	}

@@ -8,7 +8,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -85,10 +85,10 @@ func TestAgendaEditedWhilePresented(t *testing.T) {
 	reader.waitFor("page 3", func() bool {
 		return reader.Reader.View(m.id).Page == 3 && reader.Reader.View(m.id).IsFollowingPresenter
 	})
-	added, err := secretary.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Nội dung bổ sung", Kind: meeting.ItemOther}, m.item)
+	added, err := secretary.MeetingAdmin.AddItem(m.id, desk.ItemForm{Title: "Nội dung bổ sung", Kind: meeting.ItemOther}, m.item)
 	secretary.mustSucceed(err)
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.MoveItem{ID: added}))
-	form := admin.ItemFormOf(secretary.Agenda.Meeting(m.id).Items[0])
+	form := desk.ItemFormOf(secretary.Agenda.Meeting(m.id).Items[0])
 	form.Title = "Báo cáo đã sửa tên"
 	secretary.mustSucceed(secretary.Device.Submit(m.id, form.ChangeCommand(m.item)))
 	secretary.MeetingAdmin.AttachFile(m.id, m.item, samplePDF("Phụ lục", 2))

@@ -8,8 +8,8 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
@@ -29,7 +29,7 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 12)
-	secretary.mustSucceed(secretary.Device.Submit(m.id, admin.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Unit: "Sở Tài chính"}.ChangeCommand(m.item)))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, desk.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Unit: "Sở Tài chính"}.ChangeCommand(m.item)))
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
@@ -65,7 +65,7 @@ func TestMeetingCanBeEditedIfItsCreationIsConfirmedBeforeItIsOpened(t *testing.T
 	const id = "new"
 	d.mustSucceed(d.Device.Submit(id, meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now()}}))
 	d.waitFor("the confirmation", func() bool { return d.Agenda.Meeting(id).Status.PendingCommands == 0 })
-	_, err := d.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
+	_, err := d.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
 	d.mustSucceed(err)
 }
 

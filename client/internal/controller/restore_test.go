@@ -10,8 +10,8 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
@@ -133,9 +133,9 @@ func TestRestoreReportListsLostItems(t *testing.T) {
 	m := openTestMeeting(secretary, 3)
 	secretary.Device.OpenMeeting(m.id)
 	file := room.Backup()
-	_, err := secretary.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Đề án chuyển đổi số", Kind: meeting.ItemReport}, "")
+	_, err := secretary.MeetingAdmin.AddItem(m.id, desk.ItemForm{Title: "Đề án chuyển đổi số", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(err)
-	_, err = secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp đột xuất", Starts: time.Now()})
+	_, err = secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Phiên họp đột xuất", Starts: time.Now()})
 	secretary.mustSucceed(err)
 	secretary.waitFor("all of it", func() bool {
 		v := secretary.Agenda.Meetings()

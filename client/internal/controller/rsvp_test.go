@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -26,9 +26,9 @@ func findUpcomingMeetingRow(d *testDevice, meetingID string) (row agenda.Meeting
 // publishFutureMeeting has the secretary publish a meeting that starts in a few days.
 func publishFutureMeeting(d *testDevice) string {
 	d.t.Helper()
-	id, err := d.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 12", Starts: time.Now().Add(5 * 24 * time.Hour)})
+	id, err := d.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Phiên họp tháng 12", Starts: time.Now().Add(5 * 24 * time.Hour)})
 	d.mustSucceed(err)
-	_, err = d.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
+	_, err = d.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
 	d.mustSucceed(err)
 	d.mustSucceed(d.Device.Submit(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}, Member: true}}))
 	d.mustSucceed(d.Device.Submit(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}}))

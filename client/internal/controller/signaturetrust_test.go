@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -22,12 +22,12 @@ func TestDeviceLearnsOfTrustChanges(t *testing.T) {
 	now := func() time.Time { return time.Now().Add(time.Duration(clockOffset.Load())) }
 	secretary := startDeviceWith(t, device.Options{CacheDir: t.TempDir(), DeviceName: "tablet", Now: now}, nil)
 	secretary.signIn(r, servertest.Secretary, false)
-	id, err := secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Họp"})
+	id, err := secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Họp"})
 	secretary.mustSucceed(err)
-	item, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
+	item, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(err)
-	file := func(name string, data []byte) admin.File {
-		return admin.File{Name: name, Size: int64(len(data)), Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil }}
+	file := func(name string, data []byte) desk.File {
+		return desk.File{Name: name, Size: int64(len(data)), Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil }}
 	}
 	pdf, certificate, _ := servertest.SignedPDF(t)
 	secretary.MeetingAdmin.AttachFile(id, item, file("a.pdf", pdf))

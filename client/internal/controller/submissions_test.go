@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -18,9 +18,9 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 	secretary, unit := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	unit.signIn(r, servertest.Delegate, false)
-	id, err := secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 12"})
+	id, err := secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Phiên họp tháng 12"})
 	secretary.mustSucceed(err)
-	item, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Đề án", Kind: meeting.ItemReport}, "")
+	item, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Đề án", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(err)
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate}}))
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.RequestSubmission{Item: item, From: servertest.Delegate, Due: "2020-01-02"}))
@@ -32,7 +32,7 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 		t.Errorf("the secretary sees %+v, the unit sees %+v", v.Submissions, unit.Agenda.Meetings().Upcoming)
 	}
 	unit.MeetingAdmin.SubmitDocument(id, item, samplePDF("Đề án", 3))
-	waits := func() []admin.SubmissionRow {
+	waits := func() []desk.SubmissionRow {
 		if v := secretary.MeetingAdmin.MeetingEditorView(id).Submissions; len(v) == 1 {
 			return v[0].AwaitingReview
 		}

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
@@ -134,9 +134,9 @@ func (c *taskScenario) submitAndConfirm() {
 // reviewAtNextMeeting reviews the finished task at the next meeting, together with the tasks that are still open.
 func (c *taskScenario) reviewAtNextMeeting() {
 	c.Helper()
-	next, err := c.secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 2"})
+	next, err := c.secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Phiên họp tháng 2"})
 	c.secretary.mustSucceed(err)
-	_, err = c.secretary.MeetingAdmin.AddItem(next, admin.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
+	_, err = c.secretary.MeetingAdmin.AddItem(next, desk.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
 	c.secretary.mustSucceed(err)
 	said := make(chan error, 1)
 	for range 2 { // the second call adds a new version of the list

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/attendance"
@@ -20,7 +20,7 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 	secretary, other := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 1)
-	_, err := secretary.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Nội dung sau", Kind: meeting.ItemDiscuss, PlannedMinutes: 10}, "")
+	_, err := secretary.MeetingAdmin.AddItem(m.id, desk.ItemForm{Title: "Nội dung sau", Kind: meeting.ItemDiscuss, PlannedMinutes: 10}, "")
 	secretary.mustSucceed(err)
 	other.signIn(r, servertest.Delegate, false)
 	other.Device.OpenMeeting(m.id)

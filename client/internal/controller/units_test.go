@@ -10,6 +10,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
@@ -39,7 +40,7 @@ func TestWorkbookMovesUnitsToAnotherRoom(t *testing.T) {
 	add.Person.Name = "Vũ Thị Chi"
 	source.mustSucceed(await(func(done func(error)) { source.RoomAdmin.CreatePerson(add, done) }))
 	workbook := mustFetch(source, protocol.ExportOrg.At()).Data
-	file := admin.File{Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(workbook)), nil }}
+	file := desk.File{Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(workbook)), nil }}
 	preview := func() (out protocol.ImportPreview) {
 		target.mustSucceed(await(func(done func(error)) {
 			target.RoomAdmin.PreviewImport(file, func(p protocol.ImportPreview, err error) { out = p; done(err) })
@@ -76,13 +77,13 @@ func TestMeetingFollowsTheMembershipOfItsBody(t *testing.T) {
 			return s.People[chairman].Chairman && len(s.People) == participants && len(d.MeetingAdmin.MeetingEditorView(id).MemberUpdates) == 0
 		})
 	}
-	before := admin.MeetingForm{Title: "Phiên họp", Body: "b", Starts: time.Date(2030, 12, 31, 16, 0, 0, 0, time.UTC)}
+	before := desk.MeetingForm{Title: "Phiên họp", Body: "b", Starts: time.Date(2030, 12, 31, 16, 0, 0, 0, time.UTC)}
 	after := before
 	after.Starts = before.Starts.Add(time.Hour) // midnight in Vietnam
 	id, err := d.MeetingAdmin.CreateMeeting(before)
 	d.mustSucceed(err)
 	expect(id, servertest.Chair, 2)
-	copied, err := d.MeetingAdmin.CopyMeeting(id, after, admin.CopyOptions{})
+	copied, err := d.MeetingAdmin.CopyMeeting(id, after, desk.CopyOptions{})
 	d.mustSucceed(err)
 	expect(copied, servertest.Delegate, 2)
 

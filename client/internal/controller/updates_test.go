@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 )
@@ -58,7 +58,7 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 	f := secretary.MeetingAdmin.MeetingEditorView(id).Form
 	f.Starts = f.Starts.Add(time.Hour)
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.Describe{Description: f.Description()}))
-	added, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Công tác cán bộ", Kind: meeting.ItemDecide}, "")
+	added, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Công tác cán bộ", Kind: meeting.ItemDecide}, "")
 	secretary.mustSucceed(err)
 	secretary.MeetingAdmin.ReplaceFile(id, item, doc, samplePDF("Tờ trình (sửa)", 9))
 	secretary.MeetingAdmin.AttachFile(id, item, samplePDF("Phụ lục", 3))
@@ -109,9 +109,9 @@ func TestReadingListPriority(t *testing.T) {
 	f.Starts = time.Now().Add(24 * time.Hour)
 	secretary.mustSucceed(secretary.Device.Submit(near, meeting.Describe{Description: f.Description()}))
 	for _, id := range []string{far, near} {
-		vote, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Biểu quyết", Kind: meeting.ItemVote}, "")
+		vote, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Biểu quyết", Kind: meeting.ItemVote}, "")
 		secretary.mustSucceed(err)
-		own, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Báo cáo của tôi", Kind: meeting.ItemOther, Reporter: servertest.Delegate}, "")
+		own, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Báo cáo của tôi", Kind: meeting.ItemOther, Reporter: servertest.Delegate}, "")
 		secretary.mustSucceed(err)
 		secretary.MeetingAdmin.AttachFile(id, secretary.MeetingAdmin.MeetingEditorView(id).Items[0].ID, samplePDF("Không phải của tôi", 2))
 		secretary.MeetingAdmin.AttachFile(id, vote, samplePDF("Dự thảo", 6))
@@ -157,7 +157,7 @@ func TestFirstViewWhileOfflineHidesNoLaterChange(t *testing.T) {
 	tablet.Agenda.MarkMeetingSeen(id)
 	tablet.Device.Close()
 	r.Start()
-	_, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Công tác cán bộ", Kind: meeting.ItemDecide}, "")
+	_, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Công tác cán bộ", Kind: meeting.ItemDecide}, "")
 	secretary.mustSucceed(err)
 	secretary.waitFor("the item", func() bool { return secretary.MeetingAdmin.MeetingEditorView(id).Status.PendingCommands == 0 })
 	tablet = startDevice(t, dir)

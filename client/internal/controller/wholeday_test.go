@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/attendance"
@@ -112,7 +112,7 @@ func newSessionScenario(t *testing.T) *sessionScenario {
 	d.secretary.signIn(d.room, servertest.Secretary, false)
 	var err error
 	d.room.AddOffice()
-	d.meetingID, err = d.secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp thường kỳ tháng 12", Starts: d.room.Now().Add(30 * time.Minute)})
+	d.meetingID, err = d.secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Phiên họp thường kỳ tháng 12", Starts: d.room.Now().Add(30 * time.Minute)})
 	d.mustSucceed(err)
 	for n := 1; n <= 19; n++ {
 		p := meeting.Participant{Person: memberID(n), Member: true, Chairman: n == 1}
@@ -125,7 +125,7 @@ func newSessionScenario(t *testing.T) *sessionScenario {
 	for n := range 6 {
 		guest := meeting.PersonID(fmt.Sprintf("guest-%d", n+1))
 		d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}}}))
-		item, err := d.secretary.MeetingAdmin.AddItem(d.meetingID, admin.ItemForm{
+		item, err := d.secretary.MeetingAdmin.AddItem(d.meetingID, desk.ItemForm{
 			Title: fmt.Sprintf("Nội dung số %d", n+1), Kind: meeting.ItemDiscuss, PlannedMinutes: 20, Reporter: guest, Audience: []meeting.PersonID{guest},
 		}, "")
 		d.mustSucceed(err)

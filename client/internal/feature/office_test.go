@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/inbox"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/feature/officialdocs"
@@ -47,7 +48,7 @@ func newOffice(t testing.TB, m *agendatest.Meeting, user meeting.PersonID) *offi
 	d := devicetest.New(t, o.view, m.Now)
 	a := agenda.New(d)
 	o.device, o.reader = d, reader.New(d, a)
-	notes, desk, room := annotations.New(d, a, o.reader), admin.NewMeetingService(d), admin.NewRoomService(d)
+	notes, desk, room := annotations.New(d, a, o.reader), desk.NewMeetingService(d), admin.NewRoomService(d)
 	ch, vo, roll, floor := chair.New(d, a, notes), votes.New(d, a, nil), rollcall.New(d), speakers.New(d)
 	official, polls, calls, minute := officialdocs.New(d), consultations.New(d, desk), requests.New(d), minutes.New(d)
 	o.models = map[string]func() any{

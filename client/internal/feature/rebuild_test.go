@@ -13,10 +13,10 @@ import (
 	"pgregory.net/rapid"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/agenda/agendatest"
 	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/feature/votes"
@@ -174,7 +174,7 @@ func asShown(model any) any {
 	case agenda.MeetingView:
 		m.Now, m.Items = m.Now.Truncate(time.Minute), items(m.Items)
 		return m
-	case admin.MeetingEditorView:
+	case desk.MeetingEditorView:
 		m.MeetingView = asShown(m.MeetingView).(agenda.MeetingView)
 		return m
 	case chair.ConsoleView:

@@ -12,6 +12,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -32,7 +33,7 @@ func (svc *RoomService) Emblem() []byte { return svc.device.SessionView().Roster
 
 // SetEmblem scales an image file down and makes it the office's emblem. A nil file removes the emblem. done is called
 // once, on any goroutine.
-func (svc *RoomService) SetEmblem(file *File, done func(error)) {
+func (svc *RoomService) SetEmblem(file *desk.File, done func(error)) {
 	svc.runRequest(done, func(ctx context.Context, s *session.Server) error {
 		var emblem roster.SetEmblem
 		if file != nil {
@@ -46,7 +47,7 @@ func (svc *RoomService) SetEmblem(file *File, done func(error)) {
 	})
 }
 
-func readEmblemFile(file *File) (image.Image, error) {
+func readEmblemFile(file *desk.File) (image.Image, error) {
 	r, err := file.Open()
 	if err != nil {
 		return nil, err

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"phonghop/client/internal/feature/desk"
 	"phonghop/shared/domain/roster"
 )
 
@@ -24,7 +25,7 @@ func TestAnyImageIsShrunkToAValidEmblem(t *testing.T) {
 			t.Errorf("%s: %dx%d, %v", name, size.Width, size.Height, err)
 		}
 	}
-	if _, err := readEmblemFile(&File{Open: func() (io.ReadCloser, error) { return io.NopCloser(strings.NewReader("%PDF-1.7")), nil }}); err == nil {
+	if _, err := readEmblemFile(&desk.File{Open: func() (io.ReadCloser, error) { return io.NopCloser(strings.NewReader("%PDF-1.7")), nil }}); err == nil {
 		t.Error("a PDF file is read as an image")
 	}
 }

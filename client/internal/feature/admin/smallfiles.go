@@ -5,6 +5,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/shared/protocol"
 )
 
@@ -13,7 +14,7 @@ var TrustFileExtensions = []string{".cer", ".crt", ".der", ".pem", ".p7b", ".crl
 
 // AddSignatureTrust uploads a file with certificates or revocation lists. done is called once, on any goroutine, with all
 // entries. If the server rejects the file, the error is a *session.Error whose Detail is a protocol.TrustRejected constant.
-func (svc *RoomService) AddSignatureTrust(file File, done func(protocol.SignatureTrust, error)) {
+func (svc *RoomService) AddSignatureTrust(file desk.File, done func(protocol.SignatureTrust, error)) {
 	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.SignatureTrust, error) {
 		data, err := readSmallFile(file, protocol.MaxTrustFileBytes, protocol.CodeTooLarge)
 		if err != nil {
@@ -25,7 +26,7 @@ func (svc *RoomService) AddSignatureTrust(file File, done func(protocol.Signatur
 
 // SaveTemplate uploads a DOCX template for a kind of generated document, shared by all secretaries. done is called
 // once, on any goroutine.
-func (svc *RoomService) SaveTemplate(kind string, file File, done func(error)) {
+func (svc *RoomService) SaveTemplate(kind string, file desk.File, done func(error)) {
 	svc.runRequest(done, func(ctx context.Context, s *session.Server) error {
 		data, err := readSmallFile(file, protocol.MaxTemplate, device.CodeTemplateTooLarge)
 		if err != nil {
@@ -35,6 +36,6 @@ func (svc *RoomService) SaveTemplate(kind string, file File, done func(error)) {
 	})
 }
 
-func readSmallFile(file File, maxBytes int, tooLargeCode string) ([]byte, error) {
+func readSmallFile(file desk.File, maxBytes int, tooLargeCode string) ([]byte, error) {
 	return session.UploadFile{Open: file.Open}.ReadAll(maxBytes, tooLargeCode)
 }

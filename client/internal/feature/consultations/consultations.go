@@ -7,8 +7,8 @@ import (
 	"github.com/google/uuid"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/secretariat"
@@ -25,10 +25,10 @@ type Service struct {
 	uploads Uploader
 }
 
-// Uploader is the part of admin.MeetingService that this package uses.
+// Uploader is the part of desk.MeetingService that this package uses.
 type Uploader interface {
-	UploadFile(uploadID, purpose string, f admin.File, onDone func(protocol.UploadResponse) error)
-	UploadsFor(purpose string) []admin.Upload
+	UploadFile(uploadID, purpose string, f desk.File, onDone func(protocol.UploadResponse) error)
+	UploadsFor(purpose string) []desk.Upload
 }
 
 // New creates the service.
@@ -53,15 +53,15 @@ func (svc *Service) Extend(id string, workdays int) error {
 
 // UploadAnswerFile uploads a file for the user's answer. done is called on success, on any goroutine. Until then, and
 // after a failure, AnswerUploads lists the upload.
-func (svc *Service) UploadAnswerFile(id string, f admin.File, done func(secretariat.AnswerFile, admin.Upload)) {
+func (svc *Service) UploadAnswerFile(id string, f desk.File, done func(secretariat.AnswerFile, desk.Upload)) {
 	svc.uploads.UploadFile(uuid.NewString(), uploadPurpose(id), f, func(r protocol.UploadResponse) error {
-		done(secretariat.AnswerFile{File: official.File{Hash: r.Hash, Pages: r.Pages, Bytes: r.Bytes}, Name: r.Name}, admin.Upload{}.Finished(r))
+		done(secretariat.AnswerFile{File: official.File{Hash: r.Hash, Pages: r.Pages, Bytes: r.Bytes}, Name: r.Name}, desk.Upload{}.Finished(r))
 		return nil
 	})
 }
 
 // AnswerUploads lists the unfinished uploads of UploadAnswerFile.
-func (svc *Service) AnswerUploads(id string) []admin.Upload {
+func (svc *Service) AnswerUploads(id string) []desk.Upload {
 	return svc.uploads.UploadsFor(uploadPurpose(id))
 }
 

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/drafts"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/tasks"
@@ -88,7 +88,7 @@ type Sources struct {
 	Meetings    agenda.MeetingsView
 	Updates     []agenda.ReadingListEntry
 	Polls       []consultations.Row
-	Submissions []admin.SubmissionDueRow
+	Submissions []desk.SubmissionDueRow
 	Tasks       tasks.Board
 	Official    []officialdocs.InboxEntry
 	Unread      []officialdocs.InboxEntry

@@ -12,8 +12,8 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -42,7 +42,7 @@ type Folder struct {
 	// KeptOffline is true if this device downloads the documents of the folder or of its parent.
 	KeptOffline bool
 	Documents   []agenda.DocumentRow
-	Uploads     []admin.Upload
+	Uploads     []desk.Upload
 }
 
 // Audience is who may read a folder of the shared shelf: only People if Restricted is set, and otherwise everyone.
@@ -68,9 +68,9 @@ func (s Shelf) Path(f Folder) string {
 	return f.Title
 }
 
-// Uploader is the part of admin.MeetingService that lists uploads.
+// Uploader is the part of desk.MeetingService that lists uploads.
 type Uploader interface {
-	UploadsFor(meetingID string) []admin.Upload
+	UploadsFor(meetingID string) []desk.Upload
 }
 
 // Service is the library of the signed-in user. It is safe for concurrent use.
@@ -138,7 +138,7 @@ func (svc *Service) buildShelf(v session.View, id string, purpose meeting.Purpos
 	return out
 }
 
-func buildFolder(c agenda.MeetingContext, id meeting.ItemID, uploads []admin.Upload) Folder {
+func buildFolder(c agenda.MeetingContext, id meeting.ItemID, uploads []desk.Upload) Folder {
 	item := c.State.Items[id]
 	f := Folder{ID: id, Parent: item.Parent, Title: c.State.ItemDetails(id).Title, Audience: Audience{item.Restricted, item.Audience},
 		KeptOffline: c.View.OfflineFolders[protocol.ItemStream(c.ID, string(cmp.Or(item.Parent, id)))]}
@@ -194,7 +194,7 @@ func (s Shelf) FreeBytes() int64 {
 	free := s.QuotaBytes - s.UsedBytes
 	for _, f := range s.Folders {
 		for _, u := range f.Uploads {
-			if u.Stage != admin.UploadDone && u.Stage != admin.UploadFailed {
+			if u.Stage != desk.UploadDone && u.Stage != desk.UploadFailed {
 				free -= max(u.TotalBytes, 0)
 			}
 		}

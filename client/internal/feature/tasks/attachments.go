@@ -6,7 +6,7 @@ import (
 	"github.com/google/uuid"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
@@ -16,8 +16,8 @@ const CodeSentWithOmissions = "sent_with_omissions"
 
 // Uploader uploads files to the server. The admin package implements it.
 type Uploader interface {
-	UploadFile(uploadID, purpose string, f admin.File, onDone func(response protocol.UploadResponse) error)
-	UploadsFor(purpose string) []admin.Upload
+	UploadFile(uploadID, purpose string, f desk.File, onDone func(response protocol.UploadResponse) error)
+	UploadsFor(purpose string) []desk.Upload
 	CancelUpload(uploadID string)
 }
 
@@ -38,7 +38,7 @@ type attachment struct {
 // Attachments is the view of the files attached to a task step, such as a progress report, that the user is still
 // writing.
 type Attachments struct {
-	Files []admin.Upload
+	Files []desk.Upload
 	// SendPending means that the step will be sent automatically once its files are uploaded.
 	SendPending bool
 }
@@ -52,7 +52,7 @@ func (svc *Service) onLoginStart(*device.Login) {
 
 // AttachToStep starts uploading a file for a task step, such as a progress report, that the user is still writing. The
 // caller chooses stepKey to identify the step locally. Files beyond task.MaxFiles are ignored.
-func (svc *Service) AttachToStep(stepKey string, f admin.File) {
+func (svc *Service) AttachToStep(stepKey string, f desk.File) {
 	id := uuid.NewString()
 	svc.mu.Lock()
 	p := svc.attachmentsByStepKey[stepKey]
@@ -84,11 +84,11 @@ func (svc *Service) StepAttachments(stepKey string) (out Attachments) {
 	}
 	out.SendPending = p.send != nil
 	for _, f := range p.files {
-		u := admin.Upload{ID: f.id, Name: f.name}.Finished(f.response)
-		if at := slices.IndexFunc(uploads, func(u admin.Upload) bool { return u.ID == f.id }); at >= 0 && f.uploadedFile.Hash == "" {
+		u := desk.Upload{ID: f.id, Name: f.name}.Finished(f.response)
+		if at := slices.IndexFunc(uploads, func(u desk.Upload) bool { return u.ID == f.id }); at >= 0 && f.uploadedFile.Hash == "" {
 			u = uploads[at]
 		} else if f.uploadedFile.Hash == "" {
-			u.Stage = admin.UploadProcessing
+			u.Stage = desk.UploadProcessing
 		}
 		out.Files = append(out.Files, u)
 	}

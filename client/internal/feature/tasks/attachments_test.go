@@ -7,23 +7,23 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/device/devicetest"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
 
 // fakeUploader completes uploads only when the test calls their callbacks.
 type fakeUploader struct {
-	uploads   []admin.Upload
+	uploads   []desk.Upload
 	callbacks []func(protocol.UploadResponse) error
 }
 
-func (s *fakeUploader) UploadFile(uploadID, _ string, f admin.File, onDone func(protocol.UploadResponse) error) {
-	s.uploads = append(s.uploads, admin.Upload{ID: uploadID, Name: f.Name, Stage: admin.UploadSending})
+func (s *fakeUploader) UploadFile(uploadID, _ string, f desk.File, onDone func(protocol.UploadResponse) error) {
+	s.uploads = append(s.uploads, desk.Upload{ID: uploadID, Name: f.Name, Stage: desk.UploadSending})
 	s.callbacks = append(s.callbacks, onDone)
 }
-func (s *fakeUploader) UploadsFor(string) []admin.Upload { return s.uploads }
-func (s *fakeUploader) CancelUpload(string)              {}
+func (s *fakeUploader) UploadsFor(string) []desk.Upload { return s.uploads }
+func (s *fakeUploader) CancelUpload(string)             {}
 
 // A task step, such as a progress report, is sent exactly once, after its last attachment is uploaded. If the step is
 // rejected, the user can send it again.
@@ -31,7 +31,7 @@ func TestStepIsSentAfterItsUploads(t *testing.T) {
 	d, files := devicetest.New(t, sampleView(), now), &fakeUploader{}
 	a := New(d, files)
 	for _, name := range []string{"a.pdf", "b.pdf", "c.pdf"} {
-		a.AttachToStep("step", admin.File{Name: name})
+		a.AttachToStep("step", desk.File{Name: name})
 	}
 	var sent [][]task.File
 	refused := device.NewError("storage_full")
@@ -56,7 +56,7 @@ func TestStepIsSentAfterItsUploads(t *testing.T) {
 		t.Errorf("once more: %t %s, %+v", waits, err, sent)
 	}
 	for range task.MaxFiles + 1 {
-		a.AttachToStep("many", admin.File{})
+		a.AttachToStep("many", desk.File{})
 	}
 	if n := len(a.StepAttachments("many").Files); n != task.MaxFiles {
 		t.Errorf("%d files", n)
@@ -66,8 +66,8 @@ func TestStepIsSentAfterItsUploads(t *testing.T) {
 func TestOmissionsOfAnAttachmentAreReported(t *testing.T) {
 	d, files := devicetest.New(t, sampleView(), now), &fakeUploader{}
 	a := New(d, files)
-	a.AttachToStep("step", admin.File{Name: "a.docx"})
-	a.AttachToStep("step", admin.File{Name: "b.pdf"})
+	a.AttachToStep("step", desk.File{Name: "a.docx"})
+	a.AttachToStep("step", desk.File{Name: "b.pdf"})
 	a.SendStep("step", func([]task.File) error { return nil })
 	files.callbacks[0](protocol.UploadResponse{Hash: "ha", Omissions: []protocol.Omission{{Kind: protocol.OmittedComments, Count: 2}}})
 	if !a.StepAttachments("step").Files[0].HasWarnings() {

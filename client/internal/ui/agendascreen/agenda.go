@@ -39,7 +39,7 @@ type Page struct {
 	serviceCalls  display.Section
 	speakingNote  display.Section
 	notesSection  func() display.Section // nil until that tab is shown
-	desk          *desk                  // nil unless the user is a secretary and the program has the desk
+	desk          *secretaryDesk         // nil unless the user is a secretary and the program has the desk
 	floorControls display.RequestToSpeakControls
 	list          *itemList
 	scroll        *widget.Scroll // of the selected item, or of another tab

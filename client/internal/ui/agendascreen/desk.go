@@ -15,8 +15,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// desk is what a secretary's role adds to the page.
-type desk struct {
+// secretaryDesk is what a secretary's role adds to the page.
+type secretaryDesk struct {
 	shell.MeetingDesk
 	tabs map[Tab]pane.Tab
 }
@@ -43,7 +43,7 @@ func (v *Page) refreshDesk() {
 }
 
 func (v *Page) openDesk() {
-	d := &desk{tabs: map[Tab]pane.Tab{}}
+	d := &secretaryDesk{tabs: map[Tab]pane.Tab{}}
 	d.MeetingDesk = v.NewDesk(v.MeetingID, func(wanted pane.Tab) {
 		for id, tab := range d.tabs {
 			if tab == wanted {

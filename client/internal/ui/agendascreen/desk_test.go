@@ -6,7 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/deskscreen/documents"
@@ -29,7 +29,7 @@ import (
 var deskSize = fyne.NewSize(1366, 768)
 
 // deskCase shows the meeting's page to its secretary, with the real desk on a fake of its own.
-func deskCase(name string, view func() admin.MeetingEditorView, tab Tab) (screentest.Case, *desktest.Fake) {
+func deskCase(name string, view func() desk.MeetingEditorView, tab Tab) (screentest.Case, *desktest.Fake) {
 	d, o := desktest.NewFake(view()), screentest.VietnameseOptions(1)
 	d.InvitationEmails = desktest.SampleInvitations()
 	o.Preferences.Mouse = true

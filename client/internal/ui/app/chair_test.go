@@ -15,7 +15,7 @@ import (
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/app"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -73,12 +73,12 @@ func (s *liveSitting) signIn(who meeting.PersonID) *controller.Controller {
 func startSitting(t *testing.T, members int) *liveSitting {
 	s := &liveSitting{T: t, room: servertest.New(t)}
 	c := s.signIn(servertest.Secretary)
-	id, err := c.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp", Place: "Hội trường", Starts: time.Now()})
+	id, err := c.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Phiên họp", Place: "Hội trường", Starts: time.Now()})
 	s.must(err)
-	item, err := c.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport, PlannedMinutes: 20}, "")
+	item, err := c.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport, PlannedMinutes: 20}, "")
 	s.must(err)
 	pdf := servertest.PDF("Báo cáo", 2)
-	c.MeetingAdmin.AttachFile(id, item, admin.File{Name: "a.pdf", Size: int64(len(pdf)),
+	c.MeetingAdmin.AttachFile(id, item, desk.File{Name: "a.pdf", Size: int64(len(pdf)),
 		Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(pdf)), nil }})
 	s.waitFor("the document", func() bool { return len(c.Device.SessionView().Meetings[id].Contents[item].Documents) == 1 })
 	for _, cmd := range []meeting.Command{

@@ -10,8 +10,8 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -37,8 +37,8 @@ type answerForm struct {
 	draft      *pane.Draft
 	savedState *input.TextField // never shown; it puts marks and file into the draft
 	file       secretariat.AnswerFile
-	fileUpload admin.Upload // for its warnings
-	problem    string       // why the answer was last not sent
+	fileUpload desk.Upload // for its warnings
+	problem    string      // why the answer was last not sent
 }
 
 // newAnswerForm starts from an earlier answer, which may be zero. The text, choices and file are saved as a draft. Sending does
@@ -111,11 +111,11 @@ func (f *answerForm) buildFile() (out []fyne.CanvasObject) {
 	return out
 }
 
-func (f *answerForm) upload(files []admin.File) {
+func (f *answerForm) upload(files []desk.File) {
 	if len(files) == 0 {
 		return
 	}
-	f.page.Consultations.UploadAnswerFile(f.page.id, files[0], func(file secretariat.AnswerFile, upload admin.Upload) {
+	f.page.Consultations.UploadAnswerFile(f.page.id, files[0], func(file secretariat.AnswerFile, upload desk.Upload) {
 		mainthread.DoAfterTap(func() {
 			if newest := f.page.newestForm; newest.page.id == f.page.id { // the user may have left the page and come back
 				f = newest

@@ -5,9 +5,9 @@ package consultationscreen
 
 import (
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/secretariat"
@@ -49,11 +49,11 @@ type ConsultationService interface {
 	Register() consultations.Register
 	Consultation(id string) consultations.View
 	Extend(id string, workdays int) error
-	UploadAnswerFile(id string, f admin.File, done func(secretariat.AnswerFile, admin.Upload))
-	AnswerUploads(id string) []admin.Upload
+	UploadAnswerFile(id string, f desk.File, done func(secretariat.AnswerFile, desk.Upload))
+	AnswerUploads(id string) []desk.Upload
 }
 
-// UploadService is the part of admin.MeetingService that this package uses.
+// UploadService is the part of desk.MeetingService that this package uses.
 type UploadService interface {
 	CancelUpload(uploadID string)
 	RetryUpload(uploadID string)

@@ -9,9 +9,9 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -60,7 +60,7 @@ type page struct {
 	id       string
 	view     consultations.View
 	official display.Section
-	uploads  []admin.Upload
+	uploads  []desk.Upload
 	form     *answerForm // nil unless the user is writing an answer
 	scroll   *widget.Scroll
 	members  *table.Table

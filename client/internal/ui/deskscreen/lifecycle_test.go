@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -162,8 +162,8 @@ func TestLifecycleScreenshots(t *testing.T) {
 	conflicting := func() *desktest.Fake {
 		f := published()
 		f.InvitationEmails = desktest.SampleInvitations()
-		f.View.Conflicts = []admin.ScheduleConflict{{Other: desktest.SampleBooking(), ChairNames: []string{"Nguyễn Văn Minh"}}}
-		f.View.LateAdvanceVotes = []admin.LateAdvanceVote{{ItemNumber: "2", Deadline: desktest.SampleMeetingStartTime.AddDate(0, 0, 2)}}
+		f.View.Conflicts = []desk.ScheduleConflict{{Other: desktest.SampleBooking(), ChairNames: []string{"Nguyễn Văn Minh"}}}
+		f.View.LateAdvanceVotes = []desk.LateAdvanceVote{{ItemNumber: "2", Deadline: desktest.SampleMeetingStartTime.AddDate(0, 0, 2)}}
 		return f
 	}
 	wide, phone, light := desktest.WideWindowSize, desktest.PhoneWindowSize, desktest.LightTheme

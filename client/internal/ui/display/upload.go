@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -16,11 +16,11 @@ import (
 const uploadProgressSteps = 5
 
 // RoundUploadProgress rounds upload progress to steps, so that the screen is not redrawn for every byte.
-func RoundUploadProgress(u *admin.Upload) {
+func RoundUploadProgress(u *desk.Upload) {
 	u.SentBytes = (int64(completedUploadSteps(*u))*max(u.TotalBytes, 0) + uploadProgressSteps - 1) / uploadProgressSteps
 }
 
-func completedUploadSteps(u admin.Upload) int {
+func completedUploadSteps(u desk.Upload) int {
 	if u.TotalBytes <= 0 {
 		return 0
 	}
@@ -28,7 +28,7 @@ func completedUploadSteps(u admin.Upload) int {
 }
 
 // UploadBanner returns one banner with the warnings of a finished upload, or nothing if it has none.
-func UploadBanner(u admin.Upload) []fyne.CanvasObject {
+func UploadBanner(u desk.Upload) []fyne.CanvasObject {
 	if !u.HasWarnings() {
 		return nil
 	}
@@ -37,24 +37,24 @@ func UploadBanner(u admin.Upload) []fyne.CanvasObject {
 
 // UploadRow returns a row that shows the progress of an upload. Its buttons call the cancel or retry function with the
 // upload's ID, and then update the shell.
-func UploadRow(s *shell.Shell, u admin.Upload, cancel, retry func(uploadID string)) fyne.CanvasObject {
+func UploadRow(s *shell.Shell, u desk.Upload, cancel, retry func(uploadID string)) fyne.CanvasObject {
 	row := widget.NewProgressRow(icons.FileText, u.Name)
 	row.OnCancel = func() { cancel(u.ID); s.Update() }
 	part := float32(completedUploadSteps(u)) / uploadProgressSteps
 	switch u.Stage {
-	case admin.UploadFailed:
+	case desk.UploadFailed:
 		if !strings.HasPrefix(u.ErrorCode, "pdf_") { // retrying cannot fix an invalid file
 			row.OnRetry = func() { retry(u.ID); s.Update() }
 		}
 		row.Set(widget.Failed, part, i18n.Refusal(u.ErrorCode))
-	case admin.UploadDone:
+	case desk.UploadDone:
 		row.Set(widget.Warning, 1, UploadWarnings(u))
-	case admin.UploadProcessing:
+	case desk.UploadProcessing:
 		row.Set(widget.Running, 1, i18n.T("desk.reading_file"))
 	default:
 		row.Set(widget.Running, part, i18n.T("submission.sending"))
 	}
-	if u.Stage != admin.UploadFailed && u.Stage != admin.UploadDone {
+	if u.Stage != desk.UploadFailed && u.Stage != desk.UploadDone {
 		return row
 	}
 	return widget.Column(4, row, widget.NewWrappingRow(8, widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, row.OnCancel).WithIcon(icons.X)))

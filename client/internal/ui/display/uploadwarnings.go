@@ -3,14 +3,14 @@ package display
 import (
 	"strings"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
 // UploadWarnings returns the warnings of a finished upload, one per line, the most serious first.
-func UploadWarnings(upload admin.Upload) string {
+func UploadWarnings(upload desk.Upload) string {
 	var lines []string
 	if upload.SecrecyStamp == meeting.GradeSecret {
 		lines = append(lines, i18n.T("handling.stamp"))

@@ -11,7 +11,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -45,7 +45,7 @@ type FolderListing struct {
 
 // FileEntry is a supported file in a FolderListing.
 type FileEntry struct {
-	File       admin.File
+	File       desk.File
 	Path       string
 	ModifiedAt time.Time // time of the last change
 }

@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/storage"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/platform/pdfrender"
 )
 
@@ -40,10 +40,10 @@ func (d FileDialogs) extensions() []string {
 	if d.Extensions != nil {
 		return d.Extensions
 	}
-	return append([]string{".pdf", ".zip"}, admin.ConvertibleExtensions...)
+	return append([]string{".pdf", ".zip"}, desk.ConvertibleExtensions...)
 }
 
 // FileFromURI returns the file that a URI refers to. Its size is -1 if unknown.
-func FileFromURI(u fyne.URI) admin.File {
-	return admin.File{Name: u.Name(), Size: fileSize(u), Open: func() (io.ReadCloser, error) { return storage.Reader(u) }}
+func FileFromURI(u fyne.URI) desk.File {
+	return desk.File{Name: u.Name(), Size: fileSize(u), Open: func() (io.ReadCloser, error) { return storage.Reader(u) }}
 }

@@ -11,7 +11,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/mainthread"
 )
 
@@ -19,7 +19,7 @@ import (
 const blobChunkSize = 1 << 20
 
 // Pick implements Files with the browser's file dialog.
-func (d FileDialogs) Pick(multiple bool, onChosen func([]admin.File)) {
+func (d FileDialogs) Pick(multiple bool, onChosen func([]desk.File)) {
 	input := js.Global().Get("document").Call("createElement", "input")
 	input.Set("type", "file")
 	input.Set("multiple", multiple)
@@ -29,14 +29,14 @@ func (d FileDialogs) Pick(multiple bool, onChosen func([]admin.File)) {
 	}
 	input.Set("accept", strings.Join(accepted, ","))
 	var change, cancel js.Func
-	end := func(files []admin.File) {
+	end := func(files []desk.File) {
 		change.Release()
 		cancel.Release()
 		mainthread.Do(func() { onChosen(files) })
 	}
 	change = js.FuncOf(func(js.Value, []js.Value) any {
 		list := input.Get("files")
-		var files []admin.File
+		var files []desk.File
 		for i := range list.Length() {
 			files = append(files, fileFromBlob(list.Index(i)))
 		}
@@ -58,7 +58,7 @@ func (FileDialogs) PickKeyFile(func(path string)) {}
 // acceptedFileTypes returns the file types for the accept attribute of the browser's file input. On iPhone and iPad the
 // list omits HEIC, because the system then converts HEIC photos to JPEG automatically.
 func acceptedFileTypes() []string {
-	all := append([]string{"application/pdf", ".pdf", ".zip"}, admin.ConvertibleExtensions...)
+	all := append([]string{"application/pdf", ".pdf", ".zip"}, desk.ConvertibleExtensions...)
 	navigator := js.Global().Get("navigator")
 	if touch := navigator.Get("maxTouchPoints"); strings.HasPrefix(navigator.Get("vendor").String(), "Apple") && touch.Truthy() {
 		all = slices.DeleteFunc(all, func(ending string) bool { return ending == ".heic" || ending == ".heif" })
@@ -66,9 +66,9 @@ func acceptedFileTypes() []string {
 	return all
 }
 
-func fileFromBlob(blob js.Value) admin.File {
+func fileFromBlob(blob js.Value) desk.File {
 	size := int64(blob.Get("size").Float())
-	return admin.File{Name: blob.Get("name").String(), Size: size, Open: func() (io.ReadCloser, error) { return &blobReader{blob: blob, size: size}, nil }}
+	return desk.File{Name: blob.Get("name").String(), Size: size, Open: func() (io.ReadCloser, error) { return &blobReader{blob: blob, size: size}, nil }}
 }
 
 // blobReader reads a JavaScript Blob in chunks, so that a large file is never entirely in memory.

@@ -12,7 +12,7 @@ import (
 	"fyne.io/fyne/v2/driver"
 	"fyne.io/fyne/v2/storage"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/platform/osfile"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/layer"
@@ -26,7 +26,7 @@ var (
 )
 
 // Pick implements FileChooser. A desktop can select several files, and a mobile device only one.
-func (d FileDialogs) Pick(multiple bool, onChosen func([]admin.File)) {
+func (d FileDialogs) Pick(multiple bool, onChosen func([]desk.File)) {
 	if !isDesktop() {
 		d.pickOnMobile(onChosen)
 		return
@@ -36,7 +36,7 @@ func (d FileDialogs) Pick(multiple bool, onChosen func([]admin.File)) {
 		request.Kind, request.Title = osfile.OpenOne, i18n.T("files.choose_file")
 	}
 	d.choose(request, func(paths []string) {
-		var files []admin.File
+		var files []desk.File
 		for _, path := range paths {
 			files = append(files, FileFromURI(storage.NewFileURI(path)))
 		}
@@ -45,7 +45,7 @@ func (d FileDialogs) Pick(multiple bool, onChosen func([]admin.File)) {
 }
 
 // pickOnMobile uses Fyne's dialog, which on Android and iOS is the system's.
-func (d FileDialogs) pickOnMobile(onChosen func([]admin.File)) {
+func (d FileDialogs) pickOnMobile(onChosen func([]desk.File)) {
 	open := dialog.NewFileOpen(func(r fyne.URIReadCloser, err error) {
 		if err != nil || r == nil {
 			onChosen(nil)
@@ -53,14 +53,14 @@ func (d FileDialogs) pickOnMobile(onChosen func([]admin.File)) {
 		}
 		uri := r.URI()
 		_ = r.Close() // the file is reopened for each upload attempt
-		onChosen([]admin.File{FileFromURI(uri)})
+		onChosen([]desk.File{FileFromURI(uri)})
 	}, d.Window)
 	open.SetFilter(extensionFilter(d.extensions()))
 	open.Show()
 }
 
 // PickFolder implements FileChooser.
-func (d FileDialogs) PickFolder(onChosen func([]admin.File)) {
+func (d FileDialogs) PickFolder(onChosen func([]desk.File)) {
 	d.choose(osfile.Dialog{Kind: osfile.Folder, Title: i18n.T("files.choose_folder")}, func(paths []string) {
 		if len(paths) == 0 {
 			onChosen(nil)
@@ -69,7 +69,7 @@ func (d FileDialogs) PickFolder(onChosen func([]admin.File)) {
 		browser := newDiskBrowser(d.extensions())
 		go func() { // the folder may be on a slow drive
 			listing, _ := browser.List(paths[0]) // an unreadable folder has no files
-			var files []admin.File
+			var files []desk.File
 			for _, f := range listing.Files {
 				files = append(files, f.File)
 			}

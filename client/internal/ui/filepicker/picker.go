@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 )
@@ -30,7 +30,7 @@ func SupportsFileDrop() bool {
 
 // PickFiles lets the user choose files, and calls onChosen with the selection, which may be empty. If the user leaves
 // the page first, onChosen is not called.
-func (fp *Picker) PickFiles(multiple bool, onChosen func([]admin.File)) {
+func (fp *Picker) PickFiles(multiple bool, onChosen func([]desk.File)) {
 	if b := fp.Chooser.Browser(); b != nil {
 		fp.openFileBrowser(&fileBrowserPage{browser: b, multiSelect: multiple, onChosen: fp.closeBrowserThen(onChosen)})
 		return
@@ -39,7 +39,7 @@ func (fp *Picker) PickFiles(multiple bool, onChosen func([]admin.File)) {
 }
 
 // PickFolder is like PickFiles, but selects all files of a folder.
-func (fp *Picker) PickFolder(onChosen func([]admin.File)) {
+func (fp *Picker) PickFolder(onChosen func([]desk.File)) {
 	if b := fp.Chooser.Browser(); b != nil {
 		fp.openFileBrowser(&fileBrowserPage{browser: b, multiSelect: true, selectAllOnFolderOpen: true, onChosen: fp.closeBrowserThen(onChosen)})
 		return
@@ -47,9 +47,9 @@ func (fp *Picker) PickFolder(onChosen func([]admin.File)) {
 	fp.Chooser.PickFolder(onChosen)
 }
 
-func (fp *Picker) closeBrowserThen(onChosen func([]admin.File)) func([]FileEntry) {
+func (fp *Picker) closeBrowserThen(onChosen func([]desk.File)) func([]FileEntry) {
 	return func(entries []FileEntry) {
-		var files []admin.File
+		var files []desk.File
 		for _, e := range entries {
 			files = append(files, e.File)
 		}
@@ -64,31 +64,31 @@ const MaxFiles = 1000
 
 // IsSupportedFileType reports whether name is a PDF, a file that the server can convert to PDF, or a ZIP archive.
 func IsSupportedFileType(name string) bool {
-	return admin.IsZip(name) || strings.EqualFold(filepath.Ext(name), ".pdf") || admin.IsConvertible(name)
+	return desk.IsZip(name) || strings.EqualFold(filepath.Ext(name), ".pdf") || desk.IsConvertible(name)
 }
 
 // UnpackArchives replaces each ZIP archive in files with the files inside it. It then calls done with the resulting
 // files and the names of the rejected files, unless the screen has been closed. If an archive cannot be opened,
 // errorText gives its name and the reason.
-func (fp *Picker) UnpackArchives(files []admin.File, rejected []string, done func(files []admin.File, rejected []string, errorText string)) {
-	if !slices.ContainsFunc(files, func(f admin.File) bool { return admin.IsZip(f.Name) }) {
+func (fp *Picker) UnpackArchives(files []desk.File, rejected []string, done func(files []desk.File, rejected []string, errorText string)) {
+	if !slices.ContainsFunc(files, func(f desk.File) bool { return desk.IsZip(f.Name) }) {
 		done(files, rejected, "")
 		return
 	}
 	go func() {
-		var out []admin.File
+		var out []desk.File
 		problem := ""
 		for _, f := range files {
-			if !admin.IsZip(f.Name) {
+			if !desk.IsZip(f.Name) {
 				out = append(out, f)
 				continue
 			}
-			inside, err := admin.ListZip(f)
+			inside, err := desk.ListZip(f)
 			if err != nil {
 				problem = f.Name + ": " + i18n.ErrorMessage(err)
 			}
 			for _, one := range inside {
-				if IsSupportedFileType(one.Name) && !admin.IsZip(one.Name) {
+				if IsSupportedFileType(one.Name) && !desk.IsZip(one.Name) {
 					out = append(out, one)
 				} else {
 					rejected = append(rejected, one.Name)
@@ -103,9 +103,9 @@ func (fp *Picker) UnpackArchives(files []admin.File, rejected []string, done fun
 // user cancels.
 type FileChooser interface {
 	// Pick selects one file, or several if multiple is true and the device's dialog supports that.
-	Pick(multiple bool, onChosen func([]admin.File))
+	Pick(multiple bool, onChosen func([]desk.File))
 	// PickFolder selects all supported files of a folder.
-	PickFolder(onChosen func([]admin.File))
+	PickFolder(onChosen func([]desk.File))
 	// CanPickFolder reports whether PickFolder is available.
 	CanPickFolder() bool
 	// Browser returns the FileBrowser that lists folders for the built-in file chooser. It returns nil if the caller

@@ -6,7 +6,7 @@ import (
 	"io"
 	"syscall/js"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
@@ -37,7 +37,7 @@ func (FileDialogs) SaveStream(_ string, _ func(io.WriteCloser, func(error)), don
 }
 
 // PickFolder implements FileChooser. A browser cannot select folders.
-func (FileDialogs) PickFolder(onChosen func([]admin.File)) { onChosen(nil) }
+func (FileDialogs) PickFolder(onChosen func([]desk.File)) { onChosen(nil) }
 
 // PickTargetFolder does nothing, because a browser cannot write to folders.
 func (FileDialogs) PickTargetFolder(func(path string)) {}

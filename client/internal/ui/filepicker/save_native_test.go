@@ -13,7 +13,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/platform/osfile"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
@@ -112,8 +112,8 @@ func TestSaveAndPickWithBuiltinDialog(t *testing.T) {
 		if len(results) != 2 || results[0] != nil || !errors.Is(results[1], broken) || d.message != "" {
 			t.Errorf("results %v, message %q", results, d.message)
 		}
-		var picked []admin.File
-		d.Pick(true, func(files []admin.File) { picked = files })
+		var picked []desk.File
+		d.Pick(true, func(files []desk.File) { picked = files })
 		d.tap(longName)
 		d.tap(i18n.N("desk.files_send", 1))
 		if len(picked) != 1 || picked[0].Name != longName || picked[0].Size != 5 || d.Window.Canvas().Overlays().Top() != nil {

@@ -5,9 +5,9 @@ package homescreen
 import (
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/drafts"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/reader"
@@ -92,11 +92,11 @@ type SearchService interface {
 	MeetingSearchResults() reader.MeetingSearchView
 }
 
-// AdminService is the part of admin.MeetingService that this package uses.
+// AdminService is the part of desk.MeetingService that this package uses.
 type AdminService interface {
-	SubmissionsDue() []admin.SubmissionDueRow
-	SubmitDocument(meetingID string, item meeting.ItemID, f admin.File)
-	TakeoverCandidates() []admin.MeetingToTakeOver
+	SubmissionsDue() []desk.SubmissionDueRow
+	SubmitDocument(meetingID string, item meeting.ItemID, f desk.File)
+	TakeoverCandidates() []desk.MeetingToTakeOver
 	CancelUpload(uploadID string)
 	RetryUpload(uploadID string)
 }

@@ -8,8 +8,8 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -42,7 +42,7 @@ type meetingsPage struct {
 	shell.BaseView
 	*Area
 	view         agenda.MeetingsView
-	submissions  []admin.SubmissionDueRow
+	submissions  []desk.SubmissionDueRow
 	canTakeOver  bool
 	tab, maxPast int
 	filter       reader.MeetingFilter // of the past meetings

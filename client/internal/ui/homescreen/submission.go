@@ -5,8 +5,8 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -21,7 +21,7 @@ import (
 
 // requestedSubmissions returns the agenda items for which the user has been asked to submit documents. The progress of
 // each upload is rounded to fixed steps.
-func (a *Area) requestedSubmissions() []admin.SubmissionDueRow {
+func (a *Area) requestedSubmissions() []desk.SubmissionDueRow {
 	if a.Shell.Options.PickFiles == nil {
 		return nil
 	}
@@ -34,7 +34,7 @@ func (a *Area) requestedSubmissions() []admin.SubmissionDueRow {
 	return all
 }
 
-func (a *Area) submissionCards(requests []admin.SubmissionDueRow) (out []fyne.CanvasObject) {
+func (a *Area) submissionCards(requests []desk.SubmissionDueRow) (out []fyne.CanvasObject) {
 	for _, r := range requests {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.Upload, ShowsCheckMark: !r.Awaited}, Title: r.Title, ShowChevron: true,
 			Subtitle: display.JoinWithDots(r.MeetingTitle, i18n.T("submission.due", display.FormatDueDate(r.Due)))}
@@ -52,7 +52,7 @@ type submissionPage struct {
 	shell.BaseView
 	*Area
 	meetingID, item string
-	request         admin.SubmissionDueRow // zero once the request has ended
+	request         desk.SubmissionDueRow // zero once the request has ended
 	status          agenda.Status
 	scroll          *widget.Scroll
 }
@@ -60,7 +60,7 @@ type submissionPage struct {
 func (v *submissionPage) Title() string { return i18n.T("submission.title") }
 
 func (v *submissionPage) Model() any {
-	v.request, v.status = admin.SubmissionDueRow{}, v.Agenda.Meetings().Status
+	v.request, v.status = desk.SubmissionDueRow{}, v.Agenda.Meetings().Status
 	for _, r := range v.requestedSubmissions() {
 		if r.Meeting == v.meetingID && r.Item == v.item {
 			v.request = r
@@ -83,7 +83,7 @@ func (v *submissionPage) Draw() fyne.CanvasObject {
 	return v.Shell.ListPage(h, v.status, v.scroll, v.submissionPanel(v.request))
 }
 
-func (a *Area) submissionPanel(request admin.SubmissionDueRow) fyne.CanvasObject {
+func (a *Area) submissionPanel(request desk.SubmissionDueRow) fyne.CanvasObject {
 	of := request.MeetingTitle
 	if !request.Starts.IsZero() {
 		of = display.JoinWithDots(of, datefmt.Date(request.Starts.Local()))
@@ -110,7 +110,7 @@ func (a *Area) submissionPanel(request admin.SubmissionDueRow) fyne.CanvasObject
 }
 
 // submittedFileRow shows a submitted file and its review state. A pending file can be withdrawn.
-func (a *Area) submittedFileRow(request admin.SubmissionDueRow, p protocol.Submission) fyne.CanvasObject {
+func (a *Area) submittedFileRow(request desk.SubmissionDueRow, p protocol.Submission) fyne.CanvasObject {
 	icon, color, caption := icons.Clock, theme.SecondaryTextColor, i18n.T("submission.waits")
 	switch secretariat.SubmissionState(p.State) {
 	case secretariat.Accepted:
@@ -133,7 +133,7 @@ func (a *Area) submittedFileRow(request admin.SubmissionDueRow, p protocol.Submi
 
 // submitFiles lets the user choose files and uploads them.
 func (a *Area) submitFiles(request protocol.SubmissionRequest) {
-	a.Shell.Options.PickFiles(true, func(files []admin.File) {
+	a.Shell.Options.PickFiles(true, func(files []desk.File) {
 		for _, f := range files {
 			a.Admin.SubmitDocument(request.Meeting, meeting.ItemID(request.Item), f)
 		}

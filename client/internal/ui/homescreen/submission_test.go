@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/screentest"
 )
@@ -16,7 +16,7 @@ func fakeWithUpload() *screentest.Fake {
 	f := screentest.FakeWithSubmissions()
 	f.MeetingsView = agenda.MeetingsView{Status: f.MeetingsView.Status, Me: f.MeetingsView.Me, Loaded: true}
 	f.Submissions[0].Overdue, f.Submissions[0].Reminded, f.Submissions[0].Submissions = false, time.Time{}, nil
-	f.Submissions[0].Uploads = []admin.Upload{{ID: "u", Item: "i4", Name: "Đề án.docx", SentBytes: 2_000_000, TotalBytes: 4_000_000, Stage: admin.UploadSending}}
+	f.Submissions[0].Uploads = []desk.Upload{{ID: "u", Item: "i4", Name: "Đề án.docx", SentBytes: 2_000_000, TotalBytes: 4_000_000, Stage: desk.UploadSending}}
 	f.Submissions = f.Submissions[:1]
 	return f
 }
@@ -30,8 +30,8 @@ func fakeWithSubmittedPages() *screentest.Fake {
 
 func TestSubmitAndWithdrawFiles(t *testing.T) {
 	o := screentest.VietnameseOptions(1)
-	o.PickFiles = func(_ bool, chosen func([]admin.File)) {
-		chosen([]admin.File{{Name: "Đề án.docx"}, {Name: "Phụ lục.pdf"}})
+	o.PickFiles = func(_ bool, chosen func([]desk.File)) {
+		chosen([]desk.File{{Name: "Đề án.docx"}, {Name: "Phụ lục.pdf"}})
 	}
 	s := screentest.New(t, screentest.FakeWithSubmissions(), o, screentest.PhoneSize)
 	openFirstRow(s)

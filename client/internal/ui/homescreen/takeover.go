@@ -8,8 +8,8 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -24,7 +24,7 @@ import (
 type takeoverPage struct {
 	shell.DeskPanelView
 	*Area
-	candidateMeetings []admin.MeetingToTakeOver
+	candidateMeetings []desk.MeetingToTakeOver
 	requestPending    bool // a request is in flight
 	scroll            *widget.Scroll
 }
@@ -32,7 +32,7 @@ type takeoverPage struct {
 func (a *Area) openTakeover() { a.Shell.Push(&takeoverPage{Area: a, scroll: pane.NewScroll()}) }
 
 type takeoverModel struct {
-	Rows           []admin.MeetingToTakeOver
+	Rows           []desk.MeetingToTakeOver
 	RequestPending bool
 }
 
@@ -65,7 +65,7 @@ func buildMeetingTakenOverChips(m agenda.MeetingRow) []*widget.Chip {
 	return []*widget.Chip{widget.NewChip(i18n.T("takeover.told", m.TakenOver.Name, datefmt.Date(m.TakenOver.At.Local())), widget.ChipNeutral)}
 }
 
-func (v *takeoverPage) confirmTakeover(m admin.MeetingToTakeOver) {
+func (v *takeoverPage) confirmTakeover(m desk.MeetingToTakeOver) {
 	if v.requestPending {
 		return
 	}
@@ -80,7 +80,7 @@ func (v *takeoverPage) confirmTakeover(m admin.MeetingToTakeOver) {
 }
 
 // showTakeoverResult opens the secretary's console after a successful takeover, or shows the refusal.
-func (v *takeoverPage) showTakeoverResult(m admin.MeetingToTakeOver, err error) {
+func (v *takeoverPage) showTakeoverResult(m desk.MeetingToTakeOver, err error) {
 	v.requestPending = false
 	if err != nil || v.Shell.TopView() != shell.View(v) {
 		v.Shell.ShowCommandResult(err)

@@ -3,8 +3,8 @@ package homescreen
 import (
 	"testing"
 
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
@@ -14,7 +14,7 @@ import (
 // fakeWithColleagueMeetings returns a fake with two meetings of other secretaries.
 func fakeWithColleagueMeetings() *screentest.Fake {
 	f := screentest.SignedInFake()
-	f.MeetingsToTakeOver = []admin.MeetingToTakeOver{
+	f.MeetingsToTakeOver = []desk.MeetingToTakeOver{
 		{ID: "x", Title: "Họp chuyên đề về phòng chống thiên tai", PhaseTranslationKey: "meetings.draft", Starts: screentest.SampleMeetingTime.AddDate(0, 0, 2), SecretaryNames: []string{"Vũ Thu Hà"}},
 		{ID: "y", Title: "Giao ban tuần", PhaseTranslationKey: "meetings.published", Starts: screentest.SampleMeetingTime.AddDate(0, 0, 7), SecretaryNames: []string{"Vũ Thu Hà", "Trần Văn Bình"}},
 	}

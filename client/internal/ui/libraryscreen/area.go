@@ -6,8 +6,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/library"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/pane"
@@ -44,10 +44,10 @@ type LibraryService interface {
 	Copy(from library.Source, to library.Place) (meeting.DocumentID, error)
 }
 
-// DocumentService is the part of admin.MeetingService that this package uses.
+// DocumentService is the part of desk.MeetingService that this package uses.
 type DocumentService interface {
-	AttachFile(meetingID string, item meeting.ItemID, f admin.File) (uploadID string)
-	ReplaceFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, f admin.File) (uploadID string)
+	AttachFile(meetingID string, item meeting.ItemID, f desk.File) (uploadID string)
+	ReplaceFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, f desk.File) (uploadID string)
 	CancelUpload(uploadID string)
 	RetryUpload(uploadID string)
 }

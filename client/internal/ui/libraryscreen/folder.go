@@ -6,8 +6,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/library"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/form"
@@ -182,7 +182,7 @@ func (v *folderPage) documentActions(d agenda.DocumentRow) []widget.MenuItem {
 // upload lets the user pick files and uploads those that fit on the shelf. If replaced is not empty, the only file
 // becomes a new version of that document.
 func (v *folderPage) upload(replaced meeting.DocumentID) {
-	v.Shell.Options.PickFiles(replaced == "", func(files []admin.File) {
+	v.Shell.Options.PickFiles(replaced == "", func(files []desk.File) {
 		v.data.Problem = ""
 		for _, f := range files {
 			switch s := v.shelf(v.place.MeetingID); {

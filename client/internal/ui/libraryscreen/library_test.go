@@ -8,7 +8,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/device/devicetest"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/library"
 	"phonghop/client/internal/feature/library/librarytest"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -60,8 +60,8 @@ func tap(s *screentest.Harness, labels ...string) {
 // withPickedFiles returns options whose file picker returns a file of 3 MB and one of 1 MB.
 func withPickedFiles() shell.Options {
 	o := screentest.VietnameseOptions(1)
-	o.PickFiles = func(_ bool, chosen func([]admin.File)) {
-		chosen([]admin.File{{Name: "Báo cáo.pdf", Size: 3_000_000}, {Name: "Phụ lục.pdf", Size: 1_000_000}})
+	o.PickFiles = func(_ bool, chosen func([]desk.File)) {
+		chosen([]desk.File{{Name: "Báo cáo.pdf", Size: 3_000_000}, {Name: "Phụ lục.pdf", Size: 1_000_000}})
 	}
 	return o
 }
@@ -164,7 +164,7 @@ func TestDeskRenamesADocumentFromItsRow(t *testing.T) {
 
 func TestReplacingOffersOneFile(t *testing.T) {
 	options, allowsSeveral := withPickedFiles(), true
-	options.PickFiles = func(multiple bool, _ func([]admin.File)) { allowsSeveral = multiple }
+	options.PickFiles = func(multiple bool, _ func([]desk.File)) { allowsSeveral = multiple }
 	s := screentest.New(t, sampleFake(), options, screentest.TabletSize)
 	taps(lawsFolder, "common.edit")(s)
 	if tap(s, "library.replace"); allowsSeveral {

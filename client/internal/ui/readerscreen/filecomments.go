@@ -4,8 +4,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -55,7 +55,7 @@ type commentImporter interface {
 
 // importComments lets the user choose an annotated copy of the meeting's open document, imports its marks and shows the result.
 func importComments(s *shell.Shell, notes commentImporter, meetingID string) {
-	s.Options.PickFiles(false, func(files []admin.File) {
+	s.Options.PickFiles(false, func(files []desk.File) {
 		if len(files) == 0 {
 			return
 		}

@@ -11,8 +11,8 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/signing"
 	"phonghop/client/internal/ui/agendascreen"
@@ -134,7 +134,7 @@ func fakeAfter(user meeting.PersonID, stages ...stage) func() *screentest.Fake {
 // installFileDialogs makes every file dialog succeed at once.
 func installFileDialogs(s *screentest.Harness) {
 	s.Options.SaveFile = func(_ fyne.Window, _ string, _ []byte, done func(error)) { done(nil) }
-	s.Options.PickFiles = func(_ bool, chosen func([]admin.File)) { chosen([]admin.File{{Name: "signed.pdf"}}) }
+	s.Options.PickFiles = func(_ bool, chosen func([]desk.File)) { chosen([]desk.File{{Name: "signed.pdf"}}) }
 }
 
 func openMinutes(s *screentest.Harness) {
@@ -198,7 +198,7 @@ func newClickCounter(t *testing.T, size fyne.Size, canSign bool) clickCounter {
 	}
 	c := clickCounter{screentest.New(t, f, screentest.VietnameseOptions(1), size), map[meeting.PersonID]int{}}
 	c.Options.SaveFile = func(_ fyne.Window, _ string, _ []byte, done func(error)) { c.count(); done(nil) }
-	c.Options.PickFiles = func(_ bool, chosen func([]admin.File)) { c.count(); chosen([]admin.File{{Name: "signed.pdf"}}) }
+	c.Options.PickFiles = func(_ bool, chosen func([]desk.File)) { c.count(); chosen([]desk.File{{Name: "signed.pdf"}}) }
 	installDesk(c.Harness)
 	c.OpenAgenda("m")
 	c.Update()
@@ -505,7 +505,7 @@ func TestRefusedUploadIsExplainedAndCanBeRepeated(t *testing.T) {
 
 func TestAScanIsOneFile(t *testing.T) {
 	s, allowsSeveral := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved, numbered)), true
-	s.Options.PickFiles = func(multiple bool, _ func([]admin.File)) { allowsSeveral = multiple }
+	s.Options.PickFiles = func(multiple bool, _ func([]desk.File)) { allowsSeveral = multiple }
 	if press(s, "issuing.attach_scan"); allowsSeveral {
 		t.Error("the chooser offers several files, of which only the first would be attached")
 	}

@@ -8,7 +8,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/issuingform"
 	"phonghop/client/internal/ui/kit/clock"
@@ -255,7 +255,7 @@ func (v *document) attachScan() { v.pickAndUpload(v.Official.AttachScan) }
 
 func (v *document) pickAndUpload(upload func(officialdocs.Target, session.UploadFile, func(error))) {
 	t := v.view.Target
-	v.Shell.Options.PickFiles(false, func(files []admin.File) {
+	v.Shell.Options.PickFiles(false, func(files []desk.File) {
 		if len(files) > 0 {
 			upload(t, session.UploadFile{Name: files[0].Name, Size: files[0].Size, Open: files[0].Open}, v.startRequest("issuing.uploading"))
 		}

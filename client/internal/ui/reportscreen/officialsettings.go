@@ -8,7 +8,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/issuingform"
@@ -45,7 +45,7 @@ func (v *document) buildSettings() []fyne.CanvasObject {
 	}
 	summary := cmp.Or(issuingform.Summary(v.Official.Office(), m.Issuing), i18n.T("issuer.not_set"))
 	settings := titled("issuing.settings", []fyne.CanvasObject{widget.NewText(i18n.Join("\n", summary, source), widget.StyleBody)})
-	return append(display.UploadBanner(admin.Upload{}.Finished(m.Source)), settings...)
+	return append(display.UploadBanner(desk.Upload{}.Finished(m.Source)), settings...)
 }
 
 // settingsWithoutText returns the settings that still apply when the text is replaced.

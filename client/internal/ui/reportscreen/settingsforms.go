@@ -12,7 +12,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/issuingform"
 	"phonghop/client/internal/ui/kit/form"
@@ -90,7 +90,7 @@ func (a *Area) addDocument(f *form.Form, meetingID string, ref meeting.OfficialR
 
 // addOwnText asks for a Word or PDF file, and then for its kind, subject and audience.
 func (a *Area) addOwnText(meetingID string) {
-	a.Shell.Options.PickFiles(false, func(files []admin.File) {
+	a.Shell.Options.PickFiles(false, func(files []desk.File) {
 		if len(files) > 0 {
 			a.openOwnTextForm(meetingID, session.UploadFile{Name: files[0].Name, Size: files[0].Size, Open: files[0].Open})
 		}

@@ -7,12 +7,12 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/conclusions"
 	"phonghop/client/internal/feature/consultations/consultationtest"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/drafts"
 	"phonghop/client/internal/feature/library/librarytest"
 	"phonghop/client/internal/feature/minutes"
@@ -83,8 +83,8 @@ type Fake struct {
 	ReadingListView       agenda.ReadingListView
 	UpdateEntries         []agenda.ReadingListEntry
 	Refused               []drafts.RefusedText
-	Submissions           []admin.SubmissionDueRow
-	MeetingsToTakeOver    []admin.MeetingToTakeOver
+	Submissions           []desk.SubmissionDueRow
+	MeetingsToTakeOver    []desk.MeetingToTakeOver
 	ReportText            protocol.ReportText
 	CorrectionsView       minutes.CorrectionsView
 	OrganizationUnitNames []string
@@ -198,15 +198,15 @@ func (f *Fake) DiscardRefusedText(string) { f.Refused = nil }
 
 func (f *Fake) Updates() []agenda.ReadingListEntry { return f.UpdateEntries }
 
-func (f *Fake) SubmissionsDue() []admin.SubmissionDueRow {
+func (f *Fake) SubmissionsDue() []desk.SubmissionDueRow {
 	return slices.Clone(f.Submissions)
 }
 
-func (f *Fake) SubmitDocument(id string, item meeting.ItemID, file admin.File) {
+func (f *Fake) SubmitDocument(id string, item meeting.ItemID, file desk.File) {
 	f.record("hand in %s for %s of %s", file.Name, item, id)
 }
 
-func (f *Fake) TakeoverCandidates() []admin.MeetingToTakeOver {
+func (f *Fake) TakeoverCandidates() []desk.MeetingToTakeOver {
 	return slices.Clone(f.MeetingsToTakeOver)
 }
 

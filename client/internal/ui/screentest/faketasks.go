@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/display"
 	"phonghop/shared/domain/meeting"
@@ -128,12 +128,12 @@ func (f *Fake) NewConclusionTask(id string, item meeting.ItemID) tasks.TaskDraft
 	return tasks.TaskDraft{Assigner: "khoi", Source: task.Source{Meeting: id, Item: item, Conclusion: 2}}
 }
 
-func (f *Fake) AttachToStep(_ string, file admin.File) {
-	f.Attachments.Files = append(f.Attachments.Files, admin.Upload{ID: file.Name, Name: file.Name, TotalBytes: 4_000_000, SentBytes: 2_000_000, Stage: admin.UploadSending})
+func (f *Fake) AttachToStep(_ string, file desk.File) {
+	f.Attachments.Files = append(f.Attachments.Files, desk.Upload{ID: file.Name, Name: file.Name, TotalBytes: 4_000_000, SentBytes: 2_000_000, Stage: desk.UploadSending})
 }
 
 func (f *Fake) DetachFromStep(_, uploadID string) {
-	f.Attachments.Files = slices.DeleteFunc(f.Attachments.Files, func(u admin.Upload) bool { return u.ID == uploadID })
+	f.Attachments.Files = slices.DeleteFunc(f.Attachments.Files, func(u desk.Upload) bool { return u.ID == uploadID })
 }
 
 func (f *Fake) StepAttachments(string) tasks.Attachments {
@@ -145,7 +145,7 @@ func (f *Fake) HasWaitingStep() bool { return f.Attachments.SendPending }
 func (f *Fake) CancelSendStep(string) { f.Attachments.SendPending, f.SendAfterUploads = false, nil }
 
 func (f *Fake) SendStep(_ string, send func([]task.File) error) (bool, error) {
-	if slices.ContainsFunc(f.Attachments.Files, func(u admin.Upload) bool { return u.Stage != admin.UploadDone }) {
+	if slices.ContainsFunc(f.Attachments.Files, func(u desk.Upload) bool { return u.Stage != desk.UploadDone }) {
 		f.Attachments.SendPending, f.SendAfterUploads = true, send
 		return true, nil
 	}

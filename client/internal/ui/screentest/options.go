@@ -3,8 +3,8 @@ package screentest
 import (
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -71,7 +71,7 @@ func EnglishOptions(mode theme.Mode) shell.Options {
 }
 
 // StubPickFiles is a file picker that never returns a selection.
-func StubPickFiles(bool, func([]admin.File)) {}
+func StubPickFiles(bool, func([]desk.File)) {}
 
 // StubConsoles makes the consoles available. Their content is tested in their own packages.
 var StubConsoles = shell.ConsoleConstructors{

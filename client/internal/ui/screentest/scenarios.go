@@ -7,9 +7,9 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/conclusions"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/requests"
@@ -235,7 +235,7 @@ func FakeWithSubmissions() *Fake {
 	f := SignedInFake()
 	f.MeetingsView.Running, f.MeetingsView.Upcoming, f.MeetingsView.CanCreate = nil, f.MeetingsView.Upcoming[:1], false
 	starts := SampleMeetingTime.AddDate(0, 0, 28)
-	f.Submissions = []admin.SubmissionDueRow{
+	f.Submissions = []desk.SubmissionDueRow{
 		{Overdue: true, SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i4", Title: "Đề án chuyển đổi số giai đoạn 2027 - 2030", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,
 			Due: "2026-12-16", Awaited: true, Reminded: SampleMeetingTime, Submissions: []protocol.Submission{{ID: "h1", Hash: "s1", Name: "Đề án.docx", Pages: 31, At: SampleMeetingTime, State: "returned", Text: "Thiếu phụ lục 2"}}}},
 		{SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i5", Title: "Kế hoạch đầu tư công năm 2027", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,

@@ -7,8 +7,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/pane"
@@ -48,7 +48,7 @@ type Options struct {
 	DownloadURL func(name, url string)
 	// PickFiles lets the user choose one local file or, if multiple is true, several; the list is empty if none was chosen. It is nil where there is no
 	// file picker.
-	PickFiles func(multiple bool, onChosen func([]admin.File))
+	PickFiles func(multiple bool, onChosen func([]desk.File))
 	Consoles  ConsoleConstructors
 }
 

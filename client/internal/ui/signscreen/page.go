@@ -13,7 +13,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/signing"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -235,7 +235,7 @@ func (v *signPage) findCertificates() {
 }
 
 func (v *signPage) chooseImage() {
-	v.Shell.Options.PickFiles(false, func(files []admin.File) {
+	v.Shell.Options.PickFiles(false, func(files []desk.File) {
 		if len(files) == 0 {
 			return
 		}

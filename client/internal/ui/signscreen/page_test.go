@@ -11,7 +11,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/signing"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
@@ -128,8 +128,8 @@ func TestOnlyAnUnambiguousCertificateIsSelected(t *testing.T) {
 func TestFirstSignatureWithKeyFileAndImage(t *testing.T) {
 	s := start(t, desktop(signing.Choice{Method: signing.KeyFile}))
 	screentest.ScreensOf[*Area](s).PickKeyFile = func(onChosen func(string)) { onChosen("/keys/hung.p12") }
-	s.Options.PickFiles = func(_ bool, onChosen func([]admin.File)) {
-		onChosen([]admin.File{{Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(chairChoice.Image)), nil }}})
+	s.Options.PickFiles = func(_ bool, onChosen func([]desk.File)) {
+		onChosen([]desk.File{{Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(chairChoice.Image)), nil }}})
 	}
 	s.Tap(i18n.T("sign.choose_file"))
 	s.Tap(i18n.T("sign.choose_image"))

@@ -7,8 +7,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/shell"
@@ -64,7 +64,7 @@ type AgendaService interface {
 	Meetings() agenda.MeetingsView
 }
 
-// AdminService is the part of admin.MeetingService that this package uses.
+// AdminService is the part of desk.MeetingService that this package uses.
 type AdminService interface {
 	RetryUpload(uploadID string)
 }
@@ -108,7 +108,7 @@ type AssignService interface {
 // uploads their attachments.
 type TaskActionService interface {
 	CalendarURL(feed protocol.TaskCalendar) string
-	AttachToStep(stepKey string, f admin.File)
+	AttachToStep(stepKey string, f desk.File)
 	StepAttachments(stepKey string) tasks.Attachments
 	DetachFromStep(stepKey, uploadID string)
 	SendStep(stepKey string, send func(files []task.File) error) (queued bool, err error)

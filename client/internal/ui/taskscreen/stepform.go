@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -209,7 +209,7 @@ func (f *taskForm) buildAttachmentList(attachments tasks.Attachments) fyne.Canva
 	var objects []fyne.CanvasObject
 	for _, u := range attachments.Files {
 		detach := func(upload string) { f.Steps.DetachFromStep(f.draftStorageKey(), upload) }
-		if u.Stage != admin.UploadDone {
+		if u.Stage != desk.UploadDone {
 			objects = append(objects, display.UploadRow(f.Shell, u, detach, f.Admin.RetryUpload))
 			continue
 		}
@@ -222,7 +222,7 @@ func (f *taskForm) buildAttachmentList(attachments tasks.Attachments) fyne.Canva
 	}
 	if len(attachments.Files) < task.MaxFiles {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.add_file"), widget.ButtonTinted, func() {
-			f.Shell.Options.PickFiles(true, func(files []admin.File) {
+			f.Shell.Options.PickFiles(true, func(files []desk.File) {
 				for _, file := range files {
 					f.Steps.AttachToStep(f.draftStorageKey(), file)
 				}

@@ -11,7 +11,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
@@ -139,8 +139,8 @@ func taskScreenCases() map[string]taskScreenCase {
 		"task-write-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, setupThatOpensActionForm("late", changeDueDateAction)},
 		"task-files": {screentest.PhoneSize, screentest.VietnameseOptions(1), func() *screentest.Fake {
 			f := fakeWithTasks()
-			f.Attachments = tasks.Attachments{SendPending: true, Files: []admin.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: admin.UploadDone},
-				{ID: "b", Name: "Ảnh hiện trường.jpg", SentBytes: 2_000_000, TotalBytes: 4_000_000, Stage: admin.UploadSending}}}
+			f.Attachments = tasks.Attachments{SendPending: true, Files: []desk.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: desk.UploadDone},
+				{ID: "b", Name: "Ảnh hiện trường.jpg", SentBytes: 2_000_000, TotalBytes: 4_000_000, Stage: desk.UploadSending}}}
 			return f
 		}, setupThatOpensActionForm("late", reportProgressAction)},
 		"tasks-given": {upright, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) {
@@ -268,7 +268,7 @@ func TestTaskLifecycle(t *testing.T) {
 func TestTaskActionIsSentAfterUploadsFinish(t *testing.T) {
 	f := fakeWithTasks()
 	o := screentest.VietnameseOptions(1)
-	o.PickFiles = func(_ bool, chosen func([]admin.File)) { chosen([]admin.File{{Name: "Báo cáo.docx"}}) }
+	o.PickFiles = func(_ bool, chosen func([]desk.File)) { chosen([]desk.File{{Name: "Báo cáo.docx"}}) }
 	s := screentest.New(t, f, o, screentest.TabletSize)
 	areaUnderTest(s).OpenTask("late")
 	s.Tap(i18n.T("task.do.report"))
@@ -285,7 +285,7 @@ func TestTaskActionIsSentAfterUploadsFinish(t *testing.T) {
 	s.Tap(i18n.T("common.send"))
 	s.Pop()
 	s.Tap(i18n.T("task.do.report")) // to see how far the upload is
-	f.Attachments.Files[0].Stage = admin.UploadDone
+	f.Attachments.Files[0].Stage = desk.UploadDone
 	f.SendAfterUploads(make([]task.File, 1))
 	s.RunQueuedWork()
 	s.ExpectCommands(task.Report{Ref: task.Ref{Task: "late"}, Message: task.Message{Step: devicetest.NewID, Text: "Đã làm việc mới", Files: make([]task.File, 1)}})

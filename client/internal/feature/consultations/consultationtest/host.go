@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
@@ -105,10 +106,10 @@ func (*Host) People() (out admin.PeopleView) {
 }
 
 // UploadFile does nothing, so the upload never finishes.
-func (*Host) UploadFile(string, string, admin.File, func(protocol.UploadResponse) error) {}
+func (*Host) UploadFile(string, string, desk.File, func(protocol.UploadResponse) error) {}
 
 // UploadsFor lists no uploads.
-func (*Host) UploadsFor(string) []admin.Upload { return nil }
+func (*Host) UploadsFor(string) []desk.Upload { return nil }
 
 // Submitted returns a host whose consultation has two questions, a document and three members, and waits for Leader.
 func Submitted(user meeting.PersonID) Host {

@@ -7,8 +7,8 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/library"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
@@ -90,13 +90,13 @@ func (f *Fake) Copy(from library.Source, to library.Place) (meeting.DocumentID, 
 }
 
 // AttachFile records the action.
-func (f *Fake) AttachFile(_ string, folder meeting.ItemID, file admin.File) string {
+func (f *Fake) AttachFile(_ string, folder meeting.ItemID, file desk.File) string {
 	_ = f.record("upload %s to %s", file.Name, folder)
 	return "upload"
 }
 
 // ReplaceFile records the action.
-func (f *Fake) ReplaceFile(_ string, _ meeting.ItemID, doc meeting.DocumentID, file admin.File) string {
+func (f *Fake) ReplaceFile(_ string, _ meeting.ItemID, doc meeting.DocumentID, file desk.File) string {
 	_ = f.record("replace %s with %s", doc, file.Name)
 	return "upload"
 }

@@ -10,8 +10,8 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/emblem"
 	"phonghop/client/internal/ui/deskscreen/roomadmin"
@@ -58,7 +58,7 @@ type Links struct {
 	// Save and Print are those of pane.Host, and may be nil.
 	Save, Print func(name string, data []byte, done func(error))
 	// These functions let the user choose files.
-	PickWorkbook, PickEmblem, PickTemplate, PickTrustFiles func(onChosen func([]admin.File))
+	PickWorkbook, PickEmblem, PickTemplate, PickTrustFiles func(onChosen func([]desk.File))
 }
 
 // Lengths at 100 % scale. In less than minWidthForList, a section is a page over the list.

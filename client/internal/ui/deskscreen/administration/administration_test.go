@@ -10,8 +10,8 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/form"
@@ -34,9 +34,9 @@ var laptop = fyne.NewSize(1366, 768)
 // fakeServices adds what only this package needs.
 type fakeServices struct{ *desktest.Fake }
 
-func (fakeServices) Emblem() []byte                     { return nil }
-func (fakeServices) SetEmblem(*admin.File, func(error)) {}
-func (f fakeServices) DismissRestoreReport()            { f.MeetingList.Maintenance.LostTitles = nil }
+func (fakeServices) Emblem() []byte                    { return nil }
+func (fakeServices) SetEmblem(*desk.File, func(error)) {}
+func (f fakeServices) DismissRestoreReport()           { f.MeetingList.Maintenance.LostTitles = nil }
 
 func (fakeServices) JoinInfo() device.RoomJoinDetails {
 	return device.RoomJoinDetails{URL: "https://192.168.1.10:8443", QRLink: "https://192.168.1.10:8443/join?id=room", KeyCode: "7K2M-94QD"}

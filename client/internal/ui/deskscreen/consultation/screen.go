@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/filepicker"
@@ -55,10 +56,10 @@ type DeviceService interface{ OpenMeeting(id string) }
 // PeopleService is implemented by admin.RoomService.
 type PeopleService interface{ People() admin.PeopleView }
 
-// UploadService is implemented by admin.MeetingService.
+// UploadService is implemented by desk.MeetingService.
 type UploadService interface {
-	AttachFile(id string, item meeting.ItemID, f admin.File) (uploadID string)
-	UploadsFor(id string) []admin.Upload
+	AttachFile(id string, item meeting.ItemID, f desk.File) (uploadID string)
+	UploadsFor(id string) []desk.Upload
 	CancelUpload(uploadID string)
 }
 
@@ -128,7 +129,7 @@ func (s *Screen) send(cmd meeting.Command) { s.showResult(s.Commands.Submit(s.id
 // Lengths at 100 % scale.
 const minMainWidth, membersWidth = 520, 520
 
-func (s *Screen) build(v consultations.View, draft consultations.Draft, uploads []admin.Upload) fyne.CanvasObject {
+func (s *Screen) build(v consultations.View, draft consultations.Draft, uploads []desk.Upload) fyne.CanvasObject {
 	h := widget.PageHeader{Title: cmp.Or(v.Title, i18n.T("consultation.new")), Context: i18n.T("place.opinions"), OnBack: s.leave}
 	main, notices := widget.Column(theme.Gap), deskui.ConnectionBanners(v.Status)
 	if s.problem != "" {
@@ -150,10 +151,10 @@ func (s *Screen) build(v consultations.View, draft consultations.Draft, uploads 
 	})
 }
 
-func (s *Screen) addActions(h *widget.PageHeader, uploads []admin.Upload) {
+func (s *Screen) addActions(h *widget.PageHeader, uploads []desk.Upload) {
 	submit := widget.NewButton(i18n.T("consultation.submit"), widget.ButtonFilled, func() { s.send(meeting.SubmitConsultation{}) })
 	// The submission freezes the documents.
-	submit.SetEnabled(!slices.ContainsFunc(uploads, func(u admin.Upload) bool { return u.Stage != admin.UploadDone }))
+	submit.SetEnabled(!slices.ContainsFunc(uploads, func(u desk.Upload) bool { return u.Stage != desk.UploadDone }))
 	h.Actions = append(h.Actions, submit.WithIcon(icons.Send))
 	h.Menu = append(h.Menu, widget.MenuItem{Icon: icons.Trash2, Label: i18n.T("consultation.discard"), Run: s.openDiscardForm})
 }
@@ -172,7 +173,7 @@ func (s *Screen) buildContent(draft consultations.Draft) fyne.CanvasObject {
 	return widget.NewPanel(out)
 }
 
-func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, uploads []admin.Upload) (out []fyne.CanvasObject) {
+func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, uploads []desk.Upload) (out []fyne.CanvasObject) {
 	if v.ReturnReason != "" {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.returned_because", v.ReturnReason), "", nil))
 	}
@@ -202,7 +203,7 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 		out = append(out, s.buildUpload(u))
 	}
 	return append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("consultation.add_documents"), widget.ButtonTinted, func() {
-		s.files.PickFiles(true, func(files []admin.File) {
+		s.files.PickFiles(true, func(files []desk.File) {
 			for _, f := range files {
 				s.Uploads.AttachFile(s.id, meeting.ConsultationItem, f)
 			}
@@ -211,12 +212,12 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 	}).WithIcon(icons.Upload)))
 }
 
-func (s *Screen) buildUpload(u admin.Upload) fyne.CanvasObject {
+func (s *Screen) buildUpload(u desk.Upload) fyne.CanvasObject {
 	dismiss := func() { s.Uploads.CancelUpload(u.ID); s.Refresh() }
 	switch u.Stage {
-	case admin.UploadFailed:
+	case desk.UploadFailed:
 		return widget.NewBanner(widget.BannerError, u.Name+": "+i18n.Refusal(u.ErrorCode), i18n.T("common.remove"), dismiss)
-	case admin.UploadDone:
+	case desk.UploadDone:
 		return widget.NewBanner(widget.BannerNotice, u.Name+": "+display.UploadWarnings(u), i18n.T("common.close"), dismiss)
 	}
 	return widget.NewBanner(widget.BannerOffline, i18n.T("consultation.uploading", u.Name), i18n.T("common.cancel"), dismiss)

@@ -8,9 +8,9 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/feature/consultations/consultationtest"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -26,7 +26,7 @@ import (
 // noUploads is an UploadService for tests that attach no file.
 type noUploads struct{ UploadService }
 
-func (noUploads) UploadsFor(string) []admin.Upload { return nil }
+func (noUploads) UploadsFor(string) []desk.Upload { return nil }
 
 func show(t *testing.T, h *consultationtest.Host, o theme.Options, size fyne.Size) desktest.Driver {
 	uitest.App(o)

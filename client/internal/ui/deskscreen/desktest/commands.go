@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device/devicetest"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
 )
@@ -29,7 +29,7 @@ func (r *Fake) SubmitTask(cmd task.Command) error { return r.recordCommand("%s",
 func (r *Fake) applyToView(cmd meeting.Command) {
 	switch c := cmd.(type) {
 	case meeting.Describe:
-		r.View.Form = admin.MeetingFormOf(c.Description)
+		r.View.Form = desk.MeetingFormOf(c.Description)
 	case meeting.ChangeItem:
 		r.UpdateItem(c.ID, func(x *agenda.ItemRow) {
 			x.Title, x.Unit, x.ReporterID = c.Details.Title, c.Details.Unit, c.Details.Reporter

@@ -7,6 +7,7 @@ import (
 
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/library/librarytest"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -26,7 +27,7 @@ type Fake struct {
 	uitest.FakeDraftStore
 	Library          librarytest.Fake
 	MeetingList      agenda.MeetingsView
-	View             admin.MeetingEditorView
+	View             desk.MeetingEditorView
 	Roster           admin.PeopleView
 	Units            admin.OrgView
 	OrgChanges       []org.Change
@@ -50,7 +51,7 @@ type Fake struct {
 	InvitationEmails protocol.Invitations
 	Erasures         protocol.Erasures
 	ErasableFiles    protocol.ErasableFiles
-	UnfinishedItems  []admin.UnfinishedItem
+	UnfinishedItems  []desk.UnfinishedItem
 	Bookings         []protocol.Booking
 	// PeopleOfOtherRooms lists the people who are on the rosters of other rooms, or is nil if there are none.
 	PeopleOfOtherRooms []protocol.DirectoryPerson
@@ -94,7 +95,7 @@ func (r *Fake) recordAsync(done func(error), format string, args ...any) {
 
 func (r *Fake) Meetings() agenda.MeetingsView { return r.MeetingList }
 
-func (r *Fake) MeetingEditorView(string) admin.MeetingEditorView { return r.View }
+func (r *Fake) MeetingEditorView(string) desk.MeetingEditorView { return r.View }
 
 func (r *Fake) LeaveMeeting(id string) { r.record("leave %s", id) }
 
@@ -106,11 +107,11 @@ func (r *Fake) CancelUpload(uploadID string) { r.record("cancel %s", uploadID) }
 
 func (r *Fake) RetryUpload(uploadID string) { r.record("retry %s", uploadID) }
 
-func (r *Fake) CreateMeeting(f admin.MeetingForm) (id string, err error) {
+func (r *Fake) CreateMeeting(f desk.MeetingForm) (id string, err error) {
 	return "new", r.recordCommand("create %s %s", f.Title, i18n.FormatTimeRange(f.Starts, f.Ends))
 }
 
-func (r *Fake) AddItem(_ string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, error) {
+func (r *Fake) AddItem(_ string, f desk.ItemForm, before meeting.ItemID) (meeting.ItemID, error) {
 	return "new", r.recordCommand("add %s|%s|%s|%s|%d|%t|%v%s", f.Title, f.Unit, f.Reporter, f.Kind, f.PlannedMinutes, f.Restricted, f.Audience, formatParentSuffix(f.Parent))
 }
 
@@ -176,12 +177,12 @@ func (r *Fake) AddStandIn(_ string, principal meeting.PersonID, account roster.P
 	return r.recordCommand("%s (%s) stands in for %s", account.ID, account.Name, principal)
 }
 
-func (r *Fake) AttachFile(_ string, i meeting.ItemID, f admin.File) string {
+func (r *Fake) AttachFile(_ string, i meeting.ItemID, f desk.File) string {
 	r.record("attach %s to %s", f.Name, i)
 	return r.nextUploadID()
 }
 
-func (r *Fake) ReplaceFile(_ string, i meeting.ItemID, d meeting.DocumentID, f admin.File) string {
+func (r *Fake) ReplaceFile(_ string, i meeting.ItemID, d meeting.DocumentID, f desk.File) string {
 	r.record("replace %s of %s by %s", d, i, f.Name)
 	return r.nextUploadID()
 }
@@ -221,6 +222,6 @@ func applyOnSuccessBeforeDone(done func(error), apply func()) func(error) {
 }
 
 // NewFake creates a fake with the given meeting, a sample meeting list and a sample roster.
-func NewFake(view admin.MeetingEditorView) *Fake {
+func NewFake(view desk.MeetingEditorView) *Fake {
 	return &Fake{MeetingList: meetingsView(), View: view, Roster: SampleRosterView(), ContactsByPerson: map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}}}
 }

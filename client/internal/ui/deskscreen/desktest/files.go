@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
 )
@@ -25,15 +25,15 @@ func (FakeFileBrowser) List(folder string) (filepicker.FolderListing, error) {
 	switch folder {
 	case "/tai":
 		l.Folders = []filepicker.Folder{{Name: "Kỳ họp tháng 11", Path: "/tai/lieu"}}
-		l.Files = []filepicker.FileEntry{{File: admin.File{Name: "Giấy mời.pdf", Size: 120_000}, ModifiedAt: SampleMeetingStartTime}}
+		l.Files = []filepicker.FileEntry{{File: desk.File{Name: "Giấy mời.pdf", Size: 120_000}, ModifiedAt: SampleMeetingStartTime}}
 	case "/tai/lieu":
 		l.ParentPath = "/tai"
 		for n := range 4 {
-			l.Files = append(l.Files, filepicker.FileEntry{File: admin.File{Name: fmt.Sprintf("%d. Tờ trình về dự toán ngân sách năm 2027.pdf", n+1), Size: 4_200_000}, ModifiedAt: SampleMeetingStartTime.Add(time.Duration(n) * time.Hour)})
+			l.Files = append(l.Files, filepicker.FileEntry{File: desk.File{Name: fmt.Sprintf("%d. Tờ trình về dự toán ngân sách năm 2027.pdf", n+1), Size: 4_200_000}, ModifiedAt: SampleMeetingStartTime.Add(time.Duration(n) * time.Hour)})
 		}
 	case "/many":
 		for n := range filepicker.MaxFiles + 3 {
-			l.Files = append(l.Files, filepicker.FileEntry{File: admin.File{Name: fmt.Sprintf("%d.pdf", n), Size: 1}, ModifiedAt: SampleMeetingStartTime})
+			l.Files = append(l.Files, filepicker.FileEntry{File: desk.File{Name: fmt.Sprintf("%d.pdf", n), Size: 1}, ModifiedAt: SampleMeetingStartTime})
 		}
 	default:
 		return l, os.ErrPermission
@@ -48,13 +48,13 @@ type FakeFileDialogWithBrowser struct{ FakeFileDialog }
 func (FakeFileDialogWithBrowser) Browser() filepicker.FileBrowser { return FakeFileBrowser{} }
 
 // FakeFileDialog is a file dialog that always returns the same files.
-type FakeFileDialog struct{ Selection []admin.File }
+type FakeFileDialog struct{ Selection []desk.File }
 
 // Pick implements filepicker.FileChooser.
-func (s FakeFileDialog) Pick(_ bool, onChosen func([]admin.File)) { onChosen(s.Selection) }
+func (s FakeFileDialog) Pick(_ bool, onChosen func([]desk.File)) { onChosen(s.Selection) }
 
 // PickFolder implements filepicker.FileChooser.
-func (s FakeFileDialog) PickFolder(onChosen func([]admin.File)) { onChosen(s.Selection) }
+func (s FakeFileDialog) PickFolder(onChosen func([]desk.File)) { onChosen(s.Selection) }
 
 // CanPickFolder implements filepicker.FileChooser.
 func (FakeFileDialog) CanPickFolder() bool { return true }
@@ -64,7 +64,7 @@ func (FakeFileDialog) Browser() filepicker.FileBrowser { return nil }
 
 // FiveSampleFiles holds five files. The names of four files match agenda items of DraftMeetingView; the fifth name
 // matches no item.
-var FiveSampleFiles = []admin.File{
+var FiveSampleFiles = []desk.File{
 	{Name: "1. Báo cáo KTXH tháng 11.pdf", Size: 4_200_000}, {Name: "Mục 3 - Tờ trình quy hoạch.pdf", Size: 18_400_000},
 	{Name: "De an chuyen doi so.pdf", Size: 900_000}, {Name: "02_Phụ lục 1 Thu ngân sách.pdf", Size: 640_000}, {Name: "scan0001.pdf", Size: -1},
 }
@@ -72,7 +72,7 @@ var FiveSampleFiles = []admin.File{
 // GenerateManyFiles returns 500 files with realistic names. Some names match agenda items by number or title, some are
 // duplicates, some match no item, and some contain no spaces. It also returns the names of some files of unsupported
 // types.
-func GenerateManyFiles(items int) (files []admin.File, rejected []string) {
+func GenerateManyFiles(items int) (files []desk.File, rejected []string) {
 	for n := range 500 {
 		name := fmt.Sprintf("%d. Tờ trình số %d.pdf", n%items+1, n)
 		switch n % 10 {
@@ -83,7 +83,7 @@ func GenerateManyFiles(items int) (files []admin.File, rejected []string) {
 		case 7:
 			name = files[n-1].Name
 		}
-		files = append(files, admin.File{Name: name, Size: int64(1000 + n%10)})
+		files = append(files, desk.File{Name: name, Size: int64(1000 + n%10)})
 	}
 	for n := range 40 {
 		rejected = append(rejected, fmt.Sprintf("Ảnh %d.jpg", n))
@@ -92,4 +92,4 @@ func GenerateManyFiles(items int) (files []admin.File, rejected []string) {
 }
 
 // DialogWithTwoFiles is a file dialog that returns two PDF files.
-var DialogWithTwoFiles = FakeFileDialog{[]admin.File{{Name: "Báo cáo.pdf", Size: 1000}, {Name: "Phụ lục.pdf", Size: 2000}}}
+var DialogWithTwoFiles = FakeFileDialog{[]desk.File{{Name: "Báo cáo.pdf", Size: 1000}, {Name: "Phụ lục.pdf", Size: 2000}}}

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/security"
@@ -120,7 +120,7 @@ func (r *Fake) sendInvitations(request protocol.SendInvitations) {
 }
 
 // AddSignatureTrust records the call. Its pending callback responds with the fake's Trust.
-func (r *Fake) AddSignatureTrust(file admin.File, done func(protocol.SignatureTrust, error)) {
+func (r *Fake) AddSignatureTrust(file desk.File, done func(protocol.SignatureTrust, error)) {
 	r.recordAsync(func(err error) { done(r.Trust, err) }, "add trust %s", file.Name)
 }
 

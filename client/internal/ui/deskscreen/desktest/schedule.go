@@ -3,35 +3,35 @@ package desktest
 import (
 	"time"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
 // PreviewCopy returns a fixed summary with the fake's UnfinishedItems.
-func (r *Fake) PreviewCopy(string) (admin.CopySummary, bool) {
-	return admin.CopySummary{Unfinished: r.UnfinishedItems, PersonCount: 6, ItemCount: 5, DocumentCount: 4, SkippedCount: 1, HasSeatPlan: true}, r.View.Exists
+func (r *Fake) PreviewCopy(string) (desk.CopySummary, bool) {
+	return desk.CopySummary{Unfinished: r.UnfinishedItems, PersonCount: 6, ItemCount: 5, DocumentCount: 4, SkippedCount: 1, HasSeatPlan: true}, r.View.Exists
 }
 
 // CopyMeeting records the call.
-func (r *Fake) CopyMeeting(sourceID string, f admin.MeetingForm, options admin.CopyOptions) (id string, err error) {
+func (r *Fake) CopyMeeting(sourceID string, f desk.MeetingForm, options desk.CopyOptions) (id string, err error) {
 	return "new", r.recordCommand("copy %s as %s|%s|%s|%v", sourceID, f.Title, f.Kind, i18n.FormatTimeRange(f.Starts, f.Ends), options)
 }
 
 // ScheduleConflicts returns the fake's Bookings that need the form's place.
-func (r *Fake) ScheduleConflicts(meetingID, _ string, f admin.MeetingForm) (out []admin.ScheduleConflict) {
+func (r *Fake) ScheduleConflicts(meetingID, _ string, f desk.MeetingForm) (out []desk.ScheduleConflict) {
 	for _, other := range r.Bookings {
 		if samePlace, _ := other.ConflictWith(protocol.Booking{Meeting: meetingID, Place: f.Place, Starts: f.Starts, Ends: f.Ends}); samePlace {
-			out = append(out, admin.ScheduleConflict{Other: other, SamePlace: true})
+			out = append(out, desk.ScheduleConflict{Other: other, SamePlace: true})
 		}
 	}
 	return out
 }
 
 // SampleUnfinishedItems returns two postponed items.
-func SampleUnfinishedItems() []admin.UnfinishedItem {
-	return []admin.UnfinishedItem{{ID: "land", Title: "Phương án bồi thường, hỗ trợ, tái định cư dự án đường ven sông giai đoạn 2", DocumentCount: 3}, {ID: "market", Title: "Sắp xếp chợ trung tâm"}}
+func SampleUnfinishedItems() []desk.UnfinishedItem {
+	return []desk.UnfinishedItem{{ID: "land", Title: "Phương án bồi thường, hỗ trợ, tái định cư dự án đường ven sông giai đoạn 2", DocumentCount: 3}, {ID: "market", Title: "Sắp xếp chợ trung tâm"}}
 }
 
 // SampleBooking returns another meeting in the hall, one week after the sample meeting.
@@ -41,14 +41,14 @@ func SampleBooking() protocol.Booking {
 }
 
 // ReschedulableMeetingView returns a published meeting that can be rescheduled and cancelled.
-func ReschedulableMeetingView() admin.MeetingEditorView {
+func ReschedulableMeetingView() desk.MeetingEditorView {
 	v := PublishedMeetingView()
 	v.CanCancel, v.CanReschedule = true, true
 	return v
 }
 
 // CancelledMeetingView returns a meeting that was called off.
-func CancelledMeetingView() admin.MeetingEditorView {
+func CancelledMeetingView() desk.MeetingEditorView {
 	v := PublishedMeetingView()
 	v.IsSecretary, v.CanEdit, v.CanAttachDocuments = true, false, false
 	v.Phase, v.PhaseTranslationKey, v.CancellationReason = meeting.Closed, "meetings.cancelled", "Tập trung ứng phó bão số 9"

@@ -11,7 +11,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
@@ -71,7 +71,7 @@ func (s Suite[U]) ShowInWindow(t *testing.T, f *Fake, o theme.Options, size fyne
 }
 
 // Run calls run in a synctest bubble, with the given meeting in a wide window.
-func (s Suite[U]) Run(t *testing.T, view admin.MeetingEditorView, run func(Harness[U])) {
+func (s Suite[U]) Run(t *testing.T, view desk.MeetingEditorView, run func(Harness[U])) {
 	t.Helper()
 	s.RunWithFake(t, NewFake(view), WideWindowSize, run)
 }

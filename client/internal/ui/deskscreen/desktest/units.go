@@ -4,6 +4,7 @@ package desktest
 import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
@@ -50,7 +51,7 @@ func (r *Fake) CreatePerson(request protocol.CreatePersonRequest, done func(erro
 	return "new"
 }
 
-func (r *Fake) PreviewImport(_ admin.File, done func(protocol.ImportPreview, error)) {
+func (r *Fake) PreviewImport(_ desk.File, done func(protocol.ImportPreview, error)) {
 	done(r.ImportPreview, r.ErrToReturn)
 }
 

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 	desks "phonghop/shared/domain/secretariat"
@@ -17,10 +18,10 @@ import (
 )
 
 // DiscardedMeetingView returns a deleted draft.
-func DiscardedMeetingView() admin.MeetingEditorView {
+func DiscardedMeetingView() desk.MeetingEditorView {
 	v := DraftMeetingView()
 	v.CanEdit, v.CanAttachDocuments, v.CanPublish, v.PhaseTranslationKey, v.PublishProblems = false, false, false, "meetings.discarded", nil
-	v.DraftDeletion = admin.DraftDeletion{Reason: "Lập trùng với phiên họp tháng 11", DeletedBy: "Trần Thu Vân", At: time.Date(2026, 12, 18, 2, 30, 0, 0, time.UTC)}
+	v.DraftDeletion = desk.DraftDeletion{Reason: "Lập trùng với phiên họp tháng 11", DeletedBy: "Trần Thu Vân", At: time.Date(2026, 12, 18, 2, 30, 0, 0, time.UTC)}
 	return v
 }
 
@@ -56,16 +57,16 @@ func sampleDocument(id, title, kind string, pages int, size int64) agenda.Docume
 	return agenda.DocumentRow{ID: meeting.DocumentID(id), Title: title, Kind: kind, FileName: title + ".pdf", PageCount: pages, SizeBytes: size, Version: 1}
 }
 
-func sampleParticipant(id, name, position, unit string, member bool, roles ...meeting.Role) admin.ParticipantRow {
-	return admin.ParticipantRow{Participant: meeting.Participant{Person: meeting.PersonID(id), Name: name, Position: position, Unit: unit, Member: member, Roles: roles}, InRoster: true}
+func sampleParticipant(id, name, position, unit string, member bool, roles ...meeting.Role) desk.ParticipantRow {
+	return desk.ParticipantRow{Participant: meeting.Participant{Person: meeting.PersonID(id), Name: name, Position: position, Unit: unit, Member: member, Roles: roles}, InRoster: true}
 }
 
 // DraftMeetingView returns a half-prepared meeting: two items without documents, one active upload and one failed
 // upload.
-func DraftMeetingView() admin.MeetingEditorView {
-	v := admin.MeetingEditorView{MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Draft, PhaseTranslationKey: "meetings.draft",
+func DraftMeetingView() desk.MeetingEditorView {
+	v := desk.MeetingEditorView{MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Draft, PhaseTranslationKey: "meetings.draft",
 		IsSecretary: true, Status: agenda.Status{ConnState: session.ConnLive}}, CanEdit: true, CanAttachDocuments: true}
-	v.Form = admin.MeetingForm{Title: v.Title, Kind: "Phiên họp thường kỳ", Place: "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố", Starts: SampleMeetingStartTime, Ends: SampleMeetingStartTime.Add(210 * time.Minute), FormOfAddress: meeting.SirMadam}
+	v.Form = desk.MeetingForm{Title: v.Title, Kind: "Phiên họp thường kỳ", Place: "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố", Starts: SampleMeetingStartTime, Ends: SampleMeetingStartTime.Add(210 * time.Minute), FormOfAddress: meeting.SirMadam}
 	v.Items = []agenda.ItemRow{
 		SampleItem("i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "Sở Tài chính", 40, sampleDocument("a", "Báo cáo kinh tế - xã hội", "Báo cáo", 64, 4_200_000)),
 		SampleItem("i2", "2", "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", "Sở Tài chính", 30,
@@ -77,7 +78,7 @@ func DraftMeetingView() admin.MeetingEditorView {
 	}
 	v.Items[1].ReporterName, v.Items[1].ReporterID = "Lê Thu Hà", "ha"
 	v.Items[4].Restricted, v.Items[4].Audience = true, []meeting.PersonID{"lan"}
-	v.People = []admin.ParticipantRow{
+	v.People = []desk.ParticipantRow{
 		sampleParticipant("minh", "Nguyễn Văn Minh", "Chủ tịch", "Ủy ban nhân dân thành phố", true, meeting.Chair),
 		sampleParticipant("tuan", "Trần Anh Tuấn", "Phó Chủ tịch", "Ủy ban nhân dân thành phố", true),
 		sampleParticipant("ha", "Lê Thu Hà", "Giám đốc", "Sở Tài chính", true),
@@ -86,39 +87,39 @@ func DraftMeetingView() admin.MeetingEditorView {
 		sampleParticipant("screen", "Màn hình Phòng họp A", "", "", false, meeting.Projector),
 	}
 	v.NonParticipants = []device.PersonRow{{ID: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc", Unit: "Sở Y tế"}, {ID: "hung", Name: "Đỗ Văn Hưng", Position: "Giám đốc", Unit: "Sở Xây dựng"}}
-	v.PublishProblems = []admin.PublishProblem{{MessageKey: "desk.lacking_uploads", Count: 1, Items: []meeting.ItemID{"i2"}, BlocksPublishing: true}, {MessageKey: "desk.lacking", Count: 3, Items: []meeting.ItemID{"i4", "i5", "i6"}},
+	v.PublishProblems = []desk.PublishProblem{{MessageKey: "desk.lacking_uploads", Count: 1, Items: []meeting.ItemID{"i2"}, BlocksPublishing: true}, {MessageKey: "desk.lacking", Count: 3, Items: []meeting.ItemID{"i4", "i5", "i6"}},
 		{MessageKey: "desk.lacking_audience", Count: 1, Items: []meeting.ItemID{"i5"}},
 		{MessageKey: "desk.lacking_reporter", Count: 4, Items: []meeting.ItemID{"i1", "i3", "i4", "i5"}}, {MessageKey: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"i2"}}}
 	v.DocumentDeadline, v.WorkingDaysFromDeadlineToMeeting = time.Date(2026, 11, 18, 0, 0, 0, 0, time.Local), 3
 	v.ProposedSubmissionDeadline = v.DocumentDeadline
-	v.Uploads = []admin.Upload{
-		{ID: "u1", Item: "i2", Name: "Phụ lục 2 Danh mục công trình.pdf", SentBytes: 25_600_000, TotalBytes: 41_000_000, Stage: admin.UploadSending},
-		{ID: "u2", Item: "i2", Name: "Dự thảo Nghị quyết.pdf", TotalBytes: 900_000, Stage: admin.UploadFailed, ErrorCode: "pdf_encrypted"},
-		{ID: "u3", Item: "i4", Name: "Đề án.pdf", TotalBytes: 900_000, Stage: admin.UploadFailed, ErrorCode: "network"},
+	v.Uploads = []desk.Upload{
+		{ID: "u1", Item: "i2", Name: "Phụ lục 2 Danh mục công trình.pdf", SentBytes: 25_600_000, TotalBytes: 41_000_000, Stage: desk.UploadSending},
+		{ID: "u2", Item: "i2", Name: "Dự thảo Nghị quyết.pdf", TotalBytes: 900_000, Stage: desk.UploadFailed, ErrorCode: "pdf_encrypted"},
+		{ID: "u3", Item: "i4", Name: "Đề án.pdf", TotalBytes: 900_000, Stage: desk.UploadFailed, ErrorCode: "network"},
 	}
 	v.MemberCount, v.DelegateCount, v.GuestCount, v.DocumentCount, v.PlannedMinutes = 3, 1, 1, 4, 175
 	return v
 }
 
 // ViewWithUploads returns a meeting with three uploads.
-func ViewWithUploads() admin.MeetingEditorView {
+func ViewWithUploads() desk.MeetingEditorView {
 	v := DraftMeetingView()
-	v.Uploads = append(v.Uploads, admin.Upload{ID: "u4", Item: "i6", Name: "Kết luận.pdf", TotalBytes: 700_000, Stage: admin.UploadWaiting})
+	v.Uploads = append(v.Uploads, desk.Upload{ID: "u4", Item: "i6", Name: "Kết luận.pdf", TotalBytes: 700_000, Stage: desk.UploadWaiting})
 	return v
 }
 
 // EmptyMeetingView returns a newly created meeting.
-func EmptyMeetingView() admin.MeetingEditorView {
+func EmptyMeetingView() desk.MeetingEditorView {
 	v := DraftMeetingView()
 	v.Items, v.Uploads, v.People = nil, nil, v.People[3:4]
 	v.Form.Place, v.Form.Starts, v.Form.Ends = "", time.Time{}, time.Time{}
-	v.PublishProblems = []admin.PublishProblem{{MessageKey: "desk.lacking_chair", BlocksPublishing: true}, {MessageKey: "desk.lacking_items", BlocksPublishing: true}, {MessageKey: "desk.lacking_time"}, {MessageKey: "desk.lacking_people"}}
+	v.PublishProblems = []desk.PublishProblem{{MessageKey: "desk.lacking_chair", BlocksPublishing: true}, {MessageKey: "desk.lacking_items", BlocksPublishing: true}, {MessageKey: "desk.lacking_time"}, {MessageKey: "desk.lacking_people"}}
 	v.MemberCount, v.DelegateCount, v.GuestCount, v.DocumentCount, v.PlannedMinutes, v.DocumentDeadline = 0, 1, 0, 0, 0, time.Time{}
 	return v
 }
 
 // ViewWithManyItemsAndPeople returns a meeting with forty items with long titles, and sixty people.
-func ViewWithManyItemsAndPeople() admin.MeetingEditorView {
+func ViewWithManyItemsAndPeople() desk.MeetingEditorView {
 	v := DraftMeetingView()
 	v.Title = LongTitle
 	for n := 7; n <= 40; n++ {
@@ -131,7 +132,7 @@ func ViewWithManyItemsAndPeople() admin.MeetingEditorView {
 }
 
 // ViewWithSubItems returns a meeting with sub-items, including some under a restricted item.
-func ViewWithSubItems() admin.MeetingEditorView {
+func ViewWithSubItems() desk.MeetingEditorView {
 	v := DraftMeetingView()
 	sub := func(id, number, parent, title string) agenda.ItemRow {
 		i := SampleItem(id, number, title, "Sở Tài chính", 10)
@@ -147,27 +148,27 @@ func ViewWithSubItems() admin.MeetingEditorView {
 }
 
 // ReadyToPublishView returns a draft that is ready to publish.
-func ReadyToPublishView() admin.MeetingEditorView {
+func ReadyToPublishView() desk.MeetingEditorView {
 	v := DraftMeetingView()
 	v.Uploads, v.PublishProblems, v.CanPublish, v.DocumentDeadlinePassed = nil, nil, true, true
 	return v
 }
 
 // PublishedMeetingView returns a published meeting.
-func PublishedMeetingView() admin.MeetingEditorView {
+func PublishedMeetingView() desk.MeetingEditorView {
 	v := ReadyToPublishView()
 	v.Phase, v.PhaseTranslationKey, v.CanPublish = meeting.Published, "meetings.published", false
 	return v
 }
 
 // ViewWithInvitationReplies returns a meeting to which some invitees have replied.
-func ViewWithInvitationReplies() admin.MeetingEditorView {
+func ViewWithInvitationReplies() desk.MeetingEditorView {
 	v := PublishedMeetingView()
-	row := func(n int, a meeting.RSVP) admin.InviteeResponseRow {
+	row := func(n int, a meeting.RSVP) desk.InviteeResponseRow {
 		p := v.People[n]
-		return admin.InviteeResponseRow{PersonRow: device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit}, IsMember: p.Member, Answer: a}
+		return desk.InviteeResponseRow{PersonRow: device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit}, IsMember: p.Member, Answer: a}
 	}
-	v.InvitationResponses = admin.InvitationResponsesView{AttendingCount: 1, AbsentCount: 1, StandInCount: 1, UnansweredCount: 1, CanRecordResponses: true, RemindedAt: SampleMeetingStartTime.AddDate(0, 0, -2), Rows: []admin.InviteeResponseRow{
+	v.InvitationResponses = desk.InvitationResponsesView{AttendingCount: 1, AbsentCount: 1, StandInCount: 1, UnansweredCount: 1, CanRecordResponses: true, RemindedAt: SampleMeetingStartTime.AddDate(0, 0, -2), Rows: []desk.InviteeResponseRow{
 		row(0, meeting.RSVP{Reply: meeting.Coming, By: "minh"}),
 		row(1, meeting.RSVP{Reply: meeting.SendsSubstitute, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác", By: "tuan"}),
 		row(2, meeting.RSVP{Reply: meeting.Absent, Reason: "Lý do sức khỏe", By: "lan"}),
@@ -205,7 +206,7 @@ func SampleRosterView() admin.PeopleView {
 
 // HugeMeetingView returns a meeting with 200 agenda items that have 500-character titles. Five of the items have 200
 // documents each, and every document has 5,000 pages.
-func HugeMeetingView() admin.MeetingEditorView {
+func HugeMeetingView() desk.MeetingEditorView {
 	v := DraftMeetingView()
 	v.Items = nil
 	for n := range 200 {
@@ -226,13 +227,13 @@ func HugeMeetingView() admin.MeetingEditorView {
 
 // ViewWithDocumentSubmissions returns a draft meeting with one overdue request for documents and one submitted
 // document.
-func ViewWithDocumentSubmissions() admin.MeetingEditorView {
+func ViewWithDocumentSubmissions() desk.MeetingEditorView {
 	v := DraftMeetingView()
 	v.Uploads = nil
 	at := SampleMeetingStartTime.AddDate(0, 0, -4)
-	v.Submissions = []admin.ItemSubmissionsRow{
+	v.Submissions = []desk.ItemSubmissionsRow{
 		{Item: "i4", Number: "4", Title: "Đề án chuyển đổi số", Submitter: "tuan", SubmitterName: "Trần Anh Tuấn", DueDate: "2026-11-18", SubmissionExpected: true, Overdue: true, RemindedAt: at},
-		{Item: "i2", Number: "2", Title: v.Items[1].Title, Submitter: "ha", SubmitterName: "Lê Thu Hà", DueDate: "2026-11-18", AwaitingReview: []admin.SubmissionRow{
+		{Item: "i2", Number: "2", Title: v.Items[1].Title, Submitter: "ha", SubmitterName: "Lê Thu Hà", DueDate: "2026-11-18", AwaitingReview: []desk.SubmissionRow{
 			{Submission: desks.Submission{ID: "h1", Hash: "h", Pages: 28, Bytes: 1_300_000, By: "ha", At: at}, FileName: "Tờ trình 12.TTr-STC.docx", SubmitterName: "Lê Thu Hà", ReplacedDocument: "b", ReplacedDocumentTitle: "Tờ trình 12/TTr-STC"}}},
 	}
 	return v
@@ -281,6 +282,6 @@ func SampleQueuedInvitations() protocol.Invitations {
 func FakeWithDraftMeeting() *Fake { return NewFake(DraftMeetingView()) }
 
 // FakeFactoryForView returns a function that creates a fake with the given meeting.
-func FakeFactoryForView(view func() admin.MeetingEditorView) func() *Fake {
+func FakeFactoryForView(view func() desk.MeetingEditorView) func() *Fake {
 	return func() *Fake { return NewFake(view()) }
 }

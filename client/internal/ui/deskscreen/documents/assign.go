@@ -9,8 +9,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -25,7 +25,7 @@ import (
 
 // fileAssignment is a file and the agenda item that it will be uploaded to.
 type fileAssignment struct {
-	file admin.File
+	file desk.File
 	item meeting.ItemID // "" if the file is not uploaded
 	// replacedDocument is the document of which this file is a new version, or "".
 	replacedDocument meeting.DocumentID
@@ -71,7 +71,7 @@ type fileAssignmentPage struct {
 // openFileAssignmentPage opens a page on which the user checks, before the upload, which agenda item each file goes to.
 // A file that matches no item goes to fallbackItem, or stays unassigned if fallbackItem is "". rejectedNames holds the
 // names of unsupported files.
-func (d *Section) openFileAssignmentPage(files []admin.File, fallbackItem meeting.ItemID, rejectedNames []string) {
+func (d *Section) openFileAssignmentPage(files []desk.File, fallbackItem meeting.ItemID, rejectedNames []string) {
 	x := &fileAssignmentPage{section: d, rejectedFileNames: rejectedNames, filesOverLimit: max(len(files)-filepicker.MaxFiles, 0), header: pane.NewComponent(), footer: pane.NewComponent()}
 	x.matchFiles(files[:min(len(files), filepicker.MaxFiles)], fallbackItem)
 	x.table = table.New(table.Column{Title: i18n.T("desk.column_file"), Width: 220, Stretch: 2}, table.Column{Title: i18n.T("desk.files_to"), Width: 260, Stretch: 3},
@@ -84,7 +84,7 @@ func (d *Section) openFileAssignmentPage(files []admin.File, fallbackItem meetin
 
 // matchFiles finds the agenda item for each file. If two files have equal names and sizes, the second file is uploaded
 // only if the user assigns it to an item by hand.
-func (x *fileAssignmentPage) matchFiles(files []admin.File, fallbackItem meeting.ItemID) {
+func (x *fileAssignmentPage) matchFiles(files []desk.File, fallbackItem meeting.ItemID) {
 	find := newFileToItemMatcher(x.section.meeting.View.Items, x.section.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
 	renumbered, sizes := find.withoutFormalities(files), map[string][]int64{}
 	for _, f := range files {
@@ -278,7 +278,7 @@ type agendaItemSummary struct {
 	documentCount int
 }
 
-func agendaItemSummaries(v admin.MeetingEditorView) []agendaItemSummary {
+func agendaItemSummaries(v desk.MeetingEditorView) []agendaItemSummary {
 	out := make([]agendaItemSummary, len(v.Items))
 	for n, i := range v.Items {
 		out[n] = agendaItemSummary{i.ID, i.Number, meetingedit.ItemTitle(i), i.CanReadDocuments, len(i.Documents)}

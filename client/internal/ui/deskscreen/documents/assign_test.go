@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -21,7 +21,7 @@ import (
 func TestAssignFilesByKeyboard(t *testing.T) {
 	uitest.RequireDesktop(t)
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.openFileAssignmentPage(append(desktest.FiveSampleFiles[:5:5], admin.File{Name: "scan0002.pdf", Size: -1}), "", nil)
+		b.UI.openFileAssignmentPage(append(desktest.FiveSampleFiles[:5:5], desk.File{Name: "scan0002.pdf", Size: -1}), "", nil)
 		files, id := b.FindRow("scan0001.pdf")
 		b.Canvas.Focus(files)
 		files.SetCursor(id)
@@ -127,7 +127,7 @@ func TestManyFilesAtOnce(t *testing.T) {
 // When no file needs review any more, the page lists all files again.
 func TestManuallyAssignedFileNeedsNoReview(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.openFileAssignmentPage(append(desktest.FiveSampleFiles[:4:4], admin.File{Name: "scan.pdf", Size: 5}, admin.File{Name: "scan.pdf", Size: 6}), "", nil)
+		b.UI.openFileAssignmentPage(append(desktest.FiveSampleFiles[:4:4], desk.File{Name: "scan.pdf", Size: 5}, desk.File{Name: "scan.pdf", Size: 6}), "", nil)
 		list := desktest.FindAll[*table.Table](b.Canvas)[0]
 		desktest.FindAll[*input.Choice](b.Canvas)[0].OnSelected(1)
 		for _, left := range []int{1, 6} {
@@ -147,7 +147,7 @@ func TestManuallyAssignedFileNeedsNoReview(t *testing.T) {
 // The page tells the user how many files exceed the limit.
 func TestTooManyFiles(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.openFileAssignmentPage(make([]admin.File, filepicker.MaxFiles+3), "", nil)
+		b.UI.openFileAssignmentPage(make([]desk.File, filepicker.MaxFiles+3), "", nil)
 		if !b.ShowsText(i18n.T("desk.files_over", i18n.FormatNumber(filepicker.MaxFiles), "3")) {
 			t.Error("no notice about the files over the limit")
 		}
@@ -156,7 +156,7 @@ func TestTooManyFiles(t *testing.T) {
 
 func TestAssignTickedFilesTogether(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.openFileAssignmentPage([]admin.File{{Name: "a.pdf"}, {Name: "b.pdf"}, {Name: "c.pdf"}}, "", nil)
+		b.UI.openFileAssignmentPage([]desk.File{{Name: "a.pdf"}, {Name: "b.pdf"}, {Name: "c.pdf"}}, "", nil)
 		b.TickRows("a.pdf", "c.pdf")
 		b.PressCell("c.pdf", 1)
 		b.PickOption("5. Công tác nhân sự")

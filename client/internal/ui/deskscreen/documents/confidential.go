@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/handling"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -31,7 +31,7 @@ func (d *Section) announceSecrecyStamp() {
 			return // until a later refresh
 		}
 		d.announcedStamps = append(d.announcedStamps, u.ID)
-		d.host.Confirm(widget.Confirmation{Title: u.Name, HelpText: display.UploadWarnings(admin.Upload{SecrecyStamp: u.SecrecyStamp}),
+		d.host.Confirm(widget.Confirmation{Title: u.Name, HelpText: display.UploadWarnings(desk.Upload{SecrecyStamp: u.SecrecyStamp}),
 			YesLabel: i18n.T("editor.show"), NoLabel: i18n.T("common.close")}, func() { d.options.OnSelectItem(u.Item) })
 	}
 }
@@ -39,7 +39,7 @@ func (d *Section) announceSecrecyStamp() {
 // addConfidentialFiles asks for the rules before the files, so that no device ever gets them without the rules.
 func (d *Section) addConfidentialFiles(item meeting.ItemID) {
 	d.handlingPages().ChooseRules(func(rules meeting.Handling) {
-		d.options.FilePicker.PickFiles(true, func(files []admin.File) {
+		d.options.FilePicker.PickFiles(true, func(files []desk.File) {
 			for i := range files {
 				files[i].Handling = rules
 			}

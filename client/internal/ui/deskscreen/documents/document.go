@@ -8,8 +8,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/handling"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
@@ -63,7 +63,7 @@ func (d *Section) DocumentModel(item meeting.ItemID, id meeting.DocumentID) (mod
 // uploadWarnings returns what the upload of a new document has found, until the user closes it.
 func (d *Section) uploadWarnings(id meeting.DocumentID) string {
 	for _, u := range d.uploads.uploads {
-		if u.ID == string(id) && u.Stage == admin.UploadDone {
+		if u.ID == string(id) && u.Stage == desk.UploadDone {
 			return display.UploadWarnings(u)
 		}
 	}
@@ -111,7 +111,7 @@ func (d *Section) Menu(item meeting.ItemID, id meeting.DocumentID) (out []widget
 	add(v.CanEdit, icons.Upload, i18n.T("desk.replace"), func() { d.pickNewVersion(item, doc) })
 	add(mayChange, icons.Pencil, i18n.T("desk.rename"), func() { d.renameDocument(item, doc) })
 	add(v.CanEdit && isOpenToAll, icons.RotateCw, i18n.T("desk.turn"), func() { d.openRotateForm(item, doc) })
-	add(v.CanEdit && isOpenToAll && admin.IsConvertible(doc.FileName) && d.host.Save != nil, icons.Download,
+	add(v.CanEdit && isOpenToAll && desk.IsConvertible(doc.FileName) && d.host.Save != nil, icons.Download,
 		i18n.T("desk.original", strings.ToUpper(strings.TrimPrefix(path.Ext(doc.FileName), "."))), func() { d.downloadOriginalFile(item, doc) })
 	add(exists && v.CanEdit && i.Documents[0].ID != id, icons.ArrowUp, i18n.T("common.up"), func() { d.MoveOneStep(item, id, sortable.Up) })
 	add(exists && v.CanEdit && i.Documents[len(i.Documents)-1].ID != id, icons.ArrowDown, i18n.T("common.down"), func() { d.MoveOneStep(item, id, sortable.Down) })
@@ -133,7 +133,7 @@ func (d *Section) ConfirmRemove(item meeting.ItemID, id meeting.DocumentID) {
 }
 
 func (d *Section) pickNewVersion(item meeting.ItemID, doc agenda.DocumentRow) {
-	d.options.FilePicker.PickFiles(false, func(files []admin.File) {
+	d.options.FilePicker.PickFiles(false, func(files []desk.File) {
 		if len(files) > 0 {
 			d.replaceDocument(item, doc, files[0])
 		}

@@ -6,8 +6,8 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -98,16 +98,16 @@ func (d *Section) signatures(item meeting.ItemID, doc agenda.DocumentRow) []prot
 	return all
 }
 
-func uploadCell(u admin.Upload) table.Cell {
+func uploadCell(u desk.Upload) table.Cell {
 	const steps = 50 // so that not every packet redraws the table
 	switch u.Stage {
-	case admin.UploadFailed:
+	case desk.UploadFailed:
 		return table.ChipCell(i18n.T("desk.upload_failed"), widget.ChipNegative)
-	case admin.UploadDone:
+	case desk.UploadDone:
 		return table.ChipCell(i18n.T("desk.upload_warning"), widget.ChipWaiting)
-	case admin.UploadSending:
+	case desk.UploadSending:
 		return table.Cell{Text: i18n.T("desk.adding_documents"), Progress: float32(max(u.SentBytes*steps/max(u.TotalBytes, 1), 1)) / steps}
-	case admin.UploadProcessing:
+	case desk.UploadProcessing:
 		return table.Cell{Text: i18n.T("desk.reading_file"), Color: theme.SecondaryTextColor}
 	}
 	return table.Cell{Text: i18n.T("desk.upload_waits"), Color: theme.SecondaryTextColor}

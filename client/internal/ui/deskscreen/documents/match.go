@@ -11,8 +11,8 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/text"
 )
@@ -114,7 +114,7 @@ func (f *fileToItemMatcher) itemForFileName(name string) meeting.ItemID {
 
 // withoutFormalities returns a matcher for an office that does not count the opening words when it numbers its files, or nil
 // unless the words of the files' names fit that numbering better.
-func (f *fileToItemMatcher) withoutFormalities(files []admin.File) *fileToItemMatcher {
+func (f *fileToItemMatcher) withoutFormalities(files []desk.File) *fileToItemMatcher {
 	other, skipped, isOpening := *f, 0, true
 	other.items = slices.Clone(f.items)
 	for n, i := range other.items {
@@ -135,7 +135,7 @@ func (f *fileToItemMatcher) withoutFormalities(files []admin.File) *fileToItemMa
 }
 
 // countSharedBigrams returns how many bigrams the names of files share with the titles of the items that they go to.
-func (f *fileToItemMatcher) countSharedBigrams(files []admin.File) (count int) {
+func (f *fileToItemMatcher) countSharedBigrams(files []desk.File) (count int) {
 	for _, file := range files {
 		item := f.itemForFile(file)
 		own, _ := countBigrams(baseName(file.Name))
@@ -150,7 +150,7 @@ func (f *fileToItemMatcher) countSharedBigrams(files []admin.File) (count int) {
 
 // itemForFile returns the agenda item that a file belongs to. For a file from an archive, it first looks for an item
 // number in the names of the file's folders. It then matches the file name, and finally the folder names.
-func (f *fileToItemMatcher) itemForFile(file admin.File) meeting.ItemID {
+func (f *fileToItemMatcher) itemForFile(file desk.File) meeting.ItemID {
 	folders := strings.Split(file.FolderInArchive, "/")
 	slices.Reverse(folders)
 	for _, folder := range folders {

@@ -9,8 +9,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"phonghop/assets/lists"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/shared/domain/meeting"
 )
@@ -118,9 +118,9 @@ func TestFilesThatAreNumberedWithoutTheOpeningWords(t *testing.T) {
 		"2. Báo cáo KTXH.docx|3. Tờ trình.pdf|3. Báo cáo thẩm tra.pdf":         "",
 		"1. scan0001.pdf|2. scan0002.pdf":                                      "",
 	} {
-		var files []admin.File
+		var files []desk.File
 		for name := range strings.SplitSeq(names, "|") {
-			files = append(files, admin.File{})
+			files = append(files, desk.File{})
 			files[len(files)-1].Name = name
 		}
 		got := ""

@@ -8,7 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -21,7 +21,7 @@ import (
 type uploadTracker struct {
 	host     *pane.Host
 	service  MeetingAdmin
-	uploads  []admin.Upload
+	uploads  []desk.Upload
 	rowsByID map[string]*widget.ProgressRow
 	// fileSizesByUploadID maps an upload ID to the file's size in bytes, if the size is known. It covers all files
 	// queued since the upload list was last empty. totalProgressRow shows the combined progress of these files.
@@ -41,8 +41,8 @@ type uploadModel struct {
 
 // update shows the current states of the uploads. A completed upload appears in the document list, so its progress row
 // is removed unless the upload has a warning.
-func (u *uploadTracker) update(list []admin.Upload) {
-	u.uploads = slices.DeleteFunc(slices.Clone(list), func(x admin.Upload) bool { return x.Stage == admin.UploadDone && !x.HasWarnings() })
+func (u *uploadTracker) update(list []desk.Upload) {
+	u.uploads = slices.DeleteFunc(slices.Clone(list), func(x desk.Upload) bool { return x.Stage == desk.UploadDone && !x.HasWarnings() })
 	under := make(map[string]bool, len(u.uploads))
 	for _, x := range u.uploads {
 		under[x.ID] = true
@@ -56,7 +56,7 @@ func (u *uploadTracker) update(list []admin.Upload) {
 	u.updateTotalProgress()
 }
 
-func (u *uploadTracker) updateRow(row *widget.ProgressRow, upload admin.Upload) {
+func (u *uploadTracker) updateRow(row *widget.ProgressRow, upload desk.Upload) {
 	svc := u.service
 	row.OnCancel = func() { u.cancel(upload.ID) }
 	row.OnRetry = nil
@@ -65,16 +65,16 @@ func (u *uploadTracker) updateRow(row *widget.ProgressRow, upload admin.Upload) 
 		fraction = float32(upload.SentBytes) / float32(upload.TotalBytes)
 	}
 	switch upload.Stage {
-	case admin.UploadFailed:
+	case desk.UploadFailed:
 		if isRetryable(upload.ErrorCode) {
 			row.OnRetry = func() { svc.RetryUpload(upload.ID); u.host.Refresh() }
 		}
 		row.Set(widget.Failed, fraction, i18n.Refusal(upload.ErrorCode))
-	case admin.UploadDone:
+	case desk.UploadDone:
 		row.Set(widget.Warning, 1, display.UploadWarnings(upload))
-	case admin.UploadSending:
+	case desk.UploadSending:
 		row.Set(widget.Running, fraction, i18n.T("desk.sent_of", i18n.FormatFileSize(upload.SentBytes), i18n.FormatFileSize(max(upload.TotalBytes, upload.SentBytes))))
-	case admin.UploadProcessing:
+	case desk.UploadProcessing:
 		row.Set(widget.Running, 1, i18n.T("desk.reading_file"))
 	default:
 		row.Set(widget.Running, 0, i18n.T("desk.upload_waits"))
@@ -84,11 +84,11 @@ func (u *uploadTracker) updateRow(row *widget.ProgressRow, upload admin.Upload) 
 // notice returns the text about an upload for the editor's footer: success once it has succeeded, and "" if it has
 // failed or was cancelled.
 func (u *uploadTracker) notice(id, success string) string {
-	at := slices.IndexFunc(u.uploads, func(x admin.Upload) bool { return x.ID == id })
+	at := slices.IndexFunc(u.uploads, func(x desk.Upload) bool { return x.ID == id })
 	switch {
-	case slices.Contains(u.cancelled, id), at >= 0 && u.uploads[at].Stage == admin.UploadFailed:
+	case slices.Contains(u.cancelled, id), at >= 0 && u.uploads[at].Stage == desk.UploadFailed:
 		return ""
-	case at >= 0 && u.uploads[at].Stage != admin.UploadDone:
+	case at >= 0 && u.uploads[at].Stage != desk.UploadDone:
 		return i18n.T("desk.adding_documents")
 	}
 	return success
@@ -114,7 +114,7 @@ func (u *uploadTracker) updateTotalProgress() {
 	for _, x := range left {
 		u.fileSizesByUploadID[x.ID] = max(x.TotalBytes, x.SentBytes, 1)
 		missing += u.fileSizesByUploadID[x.ID]
-		if x.Stage == admin.UploadFailed {
+		if x.Stage == desk.UploadFailed {
 			failed++
 		} else {
 			missing -= x.SentBytes
@@ -131,15 +131,15 @@ func (u *uploadTracker) updateTotalProgress() {
 		u.totalProgressRow.Set(widget.Running, fraction, i18n.T("desk.all_files", done, len(u.fileSizesByUploadID)))
 		return
 	}
-	if slices.ContainsFunc(left, func(x admin.Upload) bool { return isRetryable(x.ErrorCode) }) {
+	if slices.ContainsFunc(left, func(x desk.Upload) bool { return isRetryable(x.ErrorCode) }) {
 		u.totalProgressRow.OnRetry = u.retryAll
 	}
 	u.totalProgressRow.Set(widget.Failed, fraction, i18n.T("desk.all_files_failed", done, len(u.fileSizesByUploadID), failed))
 }
 
 // unfinishedOrFailedUploads returns the uploads that have not succeeded yet.
-func (u *uploadTracker) unfinishedOrFailedUploads() []admin.Upload {
-	return slices.DeleteFunc(slices.Clone(u.uploads), func(x admin.Upload) bool { return x.Stage == admin.UploadDone })
+func (u *uploadTracker) unfinishedOrFailedUploads() []desk.Upload {
+	return slices.DeleteFunc(slices.Clone(u.uploads), func(x desk.Upload) bool { return x.Stage == desk.UploadDone })
 }
 
 // showsTotalProgress reports whether enough files are being uploaded together to show a row with their combined
@@ -151,7 +151,7 @@ func (u *uploadTracker) showsTotalProgress() bool {
 func (u *uploadTracker) cancelAll() {
 	u.host.Confirm(widget.Confirmation{Title: i18n.T("desk.cancel_all_ask"), YesLabel: i18n.T("desk.cancel_all"), NoLabel: i18n.T("common.no"), Destructive: true}, func() {
 		for _, x := range u.unfinishedOrFailedUploads() {
-			if x.Stage != admin.UploadFailed {
+			if x.Stage != desk.UploadFailed {
 				u.cancel(x.ID)
 			}
 		}
@@ -160,7 +160,7 @@ func (u *uploadTracker) cancelAll() {
 
 func (u *uploadTracker) retryAll() {
 	for _, x := range u.uploads {
-		if x.Stage == admin.UploadFailed && isRetryable(x.ErrorCode) {
+		if x.Stage == desk.UploadFailed && isRetryable(x.ErrorCode) {
 			u.service.RetryUpload(x.ID)
 		}
 	}
@@ -176,7 +176,7 @@ const maxUploadRows = 20
 
 // visibleUploads returns the uploads to list for an agenda item, and the number of uploads that are left out because
 // the list is limited.
-func (u *uploadTracker) visibleUploads(item meeting.ItemID) (out []admin.Upload, omitted int) {
+func (u *uploadTracker) visibleUploads(item meeting.ItemID) (out []desk.Upload, omitted int) {
 	for _, x := range u.uploads {
 		if x.Item == item {
 			out = append(out, x)
@@ -185,16 +185,16 @@ func (u *uploadTracker) visibleUploads(item meeting.ItemID) (out []admin.Upload,
 	if len(out) <= maxUploadRows {
 		return out, 0
 	}
-	slices.SortStableFunc(out, func(a, b admin.Upload) int { return uploadSortOrder(a) - uploadSortOrder(b) })
+	slices.SortStableFunc(out, func(a, b desk.Upload) int { return uploadSortOrder(a) - uploadSortOrder(b) })
 	return out[:maxUploadRows], len(out) - maxUploadRows
 }
 
 // uploadSortOrder orders uploads for display: 0 for errors and warnings, 1 for active and 2 for queued uploads.
-func uploadSortOrder(upload admin.Upload) int {
+func uploadSortOrder(upload desk.Upload) int {
 	switch upload.Stage {
-	case admin.UploadFailed, admin.UploadDone:
+	case desk.UploadFailed, desk.UploadDone:
 		return 0
-	case admin.UploadSending, admin.UploadProcessing:
+	case desk.UploadSending, desk.UploadProcessing:
 		return 1
 	}
 	return 2
@@ -214,8 +214,8 @@ func (u *uploadTracker) model(item meeting.ItemID) []uploadModel {
 }
 
 // isFinished reports whether an upload has failed or completed. Its row stays until it is dismissed.
-func isFinished(upload admin.Upload) bool {
-	return upload.Stage == admin.UploadFailed || upload.Stage == admin.UploadDone
+func isFinished(upload desk.Upload) bool {
+	return upload.Stage == desk.UploadFailed || upload.Stage == desk.UploadDone
 }
 
 // buildProgressRows returns the progress rows of an item, with a dismiss button below each finished one.
@@ -232,7 +232,7 @@ func (u *uploadTracker) buildProgressRows(item meeting.ItemID) []fyne.CanvasObje
 		out = append(out, row)
 		if isFinished(x) {
 			label := i18n.T("desk.dismiss_file")
-			if x.Stage == admin.UploadDone {
+			if x.Stage == desk.UploadDone {
 				label = i18n.T("common.close") // the document itself is kept
 			}
 			out = append(out, widget.NewWrappingRow(8, widget.NewButton(label, widget.ButtonTinted, func() {

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
@@ -15,14 +15,14 @@ import (
 func TestCombinedUploadProgress(t *testing.T) {
 	v := desktest.EmptyMeetingView()
 	suite.Run(t, v, func(b harness) {
-		show := func(uploads ...admin.Upload) {
+		show := func(uploads ...desk.Upload) {
 			b.Fake.View.Uploads = uploads
 			b.Host.Refresh()
 		}
-		up := func(n int, stage admin.UploadStage, code string) admin.Upload {
-			return admin.Upload{ID: fmt.Sprint(n), Item: "i1", Name: "x.pdf", TotalBytes: 100, Stage: stage, ErrorCode: code}
+		up := func(n int, stage desk.UploadStage, code string) desk.Upload {
+			return desk.Upload{ID: fmt.Sprint(n), Item: "i1", Name: "x.pdf", TotalBytes: 100, Stage: stage, ErrorCode: code}
 		}
-		wait, fail := admin.UploadWaiting, admin.UploadFailed
+		wait, fail := desk.UploadWaiting, desk.UploadFailed
 		show(up(1, wait, ""), up(2, wait, ""))
 		if b.ShowsText(i18n.T("desk.all_files", 0, 2)) {
 			t.Error("the total row is shown for two files")
@@ -55,7 +55,7 @@ func TestCombinedUploadProgress(t *testing.T) {
 func TestMissingGlyphsWarning(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.options.OnSelectItem("i2")
-		b.Fake.View.Uploads = []admin.Upload{{ID: "1", Item: "i2", Name: "x.pdf", TotalBytes: 100, SentBytes: 100, Stage: admin.UploadDone, MissingGlyphs: true}}
+		b.Fake.View.Uploads = []desk.Upload{{ID: "1", Item: "i2", Name: "x.pdf", TotalBytes: 100, SentBytes: 100, Stage: desk.UploadDone, MissingGlyphs: true}}
 		b.Host.Refresh()
 		if !b.ShowsText(i18n.T("desk.lacks_letters")) {
 			t.Error("the warning is not shown")
@@ -75,7 +75,7 @@ func TestMissingGlyphsWarning(t *testing.T) {
 
 func TestSecrecyStampInAnotherItemIsAnnouncedOnce(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.Fake.View.Uploads = []admin.Upload{{ID: "1", Item: "i2", Name: "x.pdf", Stage: admin.UploadDone, SecrecyStamp: "mat"}}
+		b.Fake.View.Uploads = []desk.Upload{{ID: "1", Item: "i2", Name: "x.pdf", Stage: desk.UploadDone, SecrecyStamp: "mat"}}
 		b.Host.Refresh()
 		if !b.ShowsText(i18n.T("handling.stamp")) {
 			t.Fatal("the warning is not shown")
@@ -89,8 +89,8 @@ func TestSecrecyStampInAnotherItemIsAnnouncedOnce(t *testing.T) {
 
 func showConversionWarnings(b harness) {
 	b.UI.options.OnSelectItem("i2")
-	b.Fake.View.Uploads = []admin.Upload{{
-		ID: "1", Item: "i2", Name: "Dự toán.xls", Stage: admin.UploadDone, LegacyTextConverted: true, MissingTextCount: 9,
+	b.Fake.View.Uploads = []desk.Upload{{
+		ID: "1", Item: "i2", Name: "Dự toán.xls", Stage: desk.UploadDone, LegacyTextConverted: true, MissingTextCount: 9,
 		MissingText: []protocol.MissingText{{Place: "cell", Ref: "Thu!L4", Words: "999.888"}, {Place: "paragraph", Start: "Điều 2. Xã không thu", Words: "không"}},
 	}}
 	b.Host.Refresh()
@@ -113,9 +113,9 @@ func TestManyUploads(t *testing.T) {
 	v := desktest.DraftMeetingView()
 	v.Uploads = nil
 	for n := range 500 {
-		v.Uploads = append(v.Uploads, admin.Upload{ID: fmt.Sprint(n), Item: "i1", Name: fmt.Sprint(n, ".pdf"), TotalBytes: 100})
+		v.Uploads = append(v.Uploads, desk.Upload{ID: fmt.Sprint(n), Item: "i1", Name: fmt.Sprint(n, ".pdf"), TotalBytes: 100})
 	}
-	v.Uploads[400].Stage, v.Uploads[400].ErrorCode = admin.UploadFailed, "network"
+	v.Uploads[400].Stage, v.Uploads[400].ErrorCode = desk.UploadFailed, "network"
 	suite.Run(t, v, func(b harness) {
 		if n := len(desktest.FindAll[*widget.ProgressRow](b.Canvas)); n != maxUploadRows+1 {
 			t.Errorf("%d rows are rendered", n)

@@ -3,7 +3,7 @@ package documents
 import (
 	"testing"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
@@ -13,7 +13,7 @@ import (
 )
 
 // viewWithFileNameAsTitle has one document that is named after its file, in item i2.
-func viewWithFileNameAsTitle() admin.MeetingEditorView {
+func viewWithFileNameAsTitle() desk.MeetingEditorView {
 	v := desktest.DraftMeetingView()
 	docs := v.Items[1].Documents
 	for i := range docs {

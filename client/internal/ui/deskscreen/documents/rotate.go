@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -49,7 +49,7 @@ func (d *Section) rotatePages(f *form.Form, item meeting.ItemID, doc agenda.Docu
 		}
 		now, _ := svc.FindDocument(d.meeting.ID, item, doc.ID)
 		use := func(v meeting.Version) func() error {
-			return func() error { return d.meeting.Submit(admin.NewVersionCommand(item, doc.ID, v)) }
+			return func() error { return d.meeting.Submit(desk.NewVersionCommand(item, doc.ID, v)) }
 		}
 		d.meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_turn", doc.Title), Undo: use(before.LatestVersion()), Redo: use(now.LatestVersion())})
 		if !f.IsClosed {

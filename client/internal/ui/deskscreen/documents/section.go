@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -31,10 +32,10 @@ type Services struct {
 	Library      Library
 }
 
-// MeetingAdmin is implemented by admin.MeetingService.
+// MeetingAdmin is implemented by desk.MeetingService.
 type MeetingAdmin interface {
-	AttachFile(meetingID string, item meeting.ItemID, f admin.File) (uploadID string)
-	ReplaceFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, f admin.File) (uploadID string)
+	AttachFile(meetingID string, item meeting.ItemID, f desk.File) (uploadID string)
+	ReplaceFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, f desk.File) (uploadID string)
 	CancelUpload(uploadID string)
 	RetryUpload(uploadID string)
 	AcceptSubmission(meetingID string, item meeting.ItemID, submission desks.SubmissionID, title, kind string) error
@@ -127,7 +128,7 @@ func (d *Section) AddMenu(i agenda.ItemRow) (out []widget.MenuItem) {
 			out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: run})
 		}
 	}
-	add(true, icons.Upload, "desk.add_documents", func() { picker.PickFiles(true, func(files []admin.File) { d.attachPicked(i, files) }) })
+	add(true, icons.Upload, "desk.add_documents", func() { picker.PickFiles(true, func(files []desk.File) { d.attachPicked(i, files) }) })
 	add(v.CanEdit && picker.Chooser.CanPickFolder(), icons.FolderOpen, "desk.add_folder", func() { d.attachFolder(i.ID) })
 	add(d.services.Library.HasShelves(), icons.BookOpen, "library.attach", func() { d.openLibraryPicker(i) })
 	add(!v.IsUnitDraft, icons.Lock, "handling.add", func() { d.addConfidentialFiles(i.ID) })
@@ -135,9 +136,9 @@ func (d *Section) AddMenu(i agenda.ItemRow) (out []widget.MenuItem) {
 	return out
 }
 
-func (d *Section) attachPicked(i agenda.ItemRow, files []admin.File) {
+func (d *Section) attachPicked(i agenda.ItemRow, files []desk.File) {
 	switch {
-	case slices.ContainsFunc(files, func(f admin.File) bool { return admin.IsZip(f.Name) }):
+	case slices.ContainsFunc(files, func(f desk.File) bool { return desk.IsZip(f.Name) }):
 		d.unpackAndUploadFiles(files, nil, i.ID)
 	// Never propose another item for files that the user picked for a restricted one.
 	// The opening words are selected at first, and seldom have documents.
@@ -149,8 +150,8 @@ func (d *Section) attachPicked(i agenda.ItemRow, files []admin.File) {
 }
 
 func (d *Section) attachFolder(item meeting.ItemID) {
-	d.options.FilePicker.PickFolder(func(files []admin.File) {
-		d.options.FilePicker.UnpackArchives(files, nil, func(files []admin.File, rejected []string, problem string) {
+	d.options.FilePicker.PickFolder(func(files []desk.File) {
+		d.options.FilePicker.UnpackArchives(files, nil, func(files []desk.File, rejected []string, problem string) {
 			if d.meeting.Notice = problem; len(files) > 0 {
 				d.openFileAssignmentPage(files, item, rejected)
 			}
@@ -159,9 +160,9 @@ func (d *Section) attachFolder(item meeting.ItemID) {
 }
 
 // anyNamesAnotherItem reports whether the name of a file points to an agenda item other than the given one.
-func (d *Section) anyNamesAnotherItem(files []admin.File, item meeting.ItemID) bool {
+func (d *Section) anyNamesAnotherItem(files []desk.File, item meeting.ItemID) bool {
 	matcher := newFileToItemMatcher(d.meeting.View.Items, nil)
-	return slices.ContainsFunc(files, func(f admin.File) bool {
+	return slices.ContainsFunc(files, func(f desk.File) bool {
 		named := matcher.itemForFileName(f.Name)
 		return named != "" && named != item
 	})

@@ -8,8 +8,8 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/kit/form"
@@ -24,17 +24,17 @@ import (
 
 // submissionsOf returns the request to prepare documents for an agenda item, and the documents that were submitted for
 // the item.
-func (d *Section) submissionsOf(item meeting.ItemID) admin.ItemSubmissionsRow {
-	at := slices.IndexFunc(d.meeting.View.Submissions, func(r admin.ItemSubmissionsRow) bool { return r.Item == item })
+func (d *Section) submissionsOf(item meeting.ItemID) desk.ItemSubmissionsRow {
+	at := slices.IndexFunc(d.meeting.View.Submissions, func(r desk.ItemSubmissionsRow) bool { return r.Item == item })
 	if at < 0 {
-		return admin.ItemSubmissionsRow{Item: item}
+		return desk.ItemSubmissionsRow{Item: item}
 	}
 	return d.meeting.View.Submissions[at]
 }
 
 // remindButton returns a button that sends a reminder to the person who was asked to prepare documents. It also shows
 // when the last reminder was sent.
-func (d *Section) remindButton(r admin.ItemSubmissionsRow) fyne.CanvasObject {
+func (d *Section) remindButton(r desk.ItemSubmissionsRow) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.ButtonTinted, func() {
 		err := d.meeting.Submit(meeting.RemindSubmitter{Item: r.Item})
 		if err == nil {
@@ -71,7 +71,7 @@ func (d *Section) buildDocumentPreparerLines(item meeting.ItemID) []fyne.CanvasO
 }
 
 // submissionPanel shows a submission that awaits approval, with buttons to accept, preview or return it.
-func (d *Section) submissionPanel(item meeting.ItemID, submission admin.SubmissionRow) fyne.CanvasObject {
+func (d *Section) submissionPanel(item meeting.ItemID, submission desk.SubmissionRow) fyne.CanvasObject {
 	at := submission.At.Local()
 	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, widget.NewChip(i18n.T("approving.waits"), widget.ChipWaiting)), widget.NewText(submission.FileName, widget.StyleStrong),
 		widget.NewText(i18n.JoinWithDots(submission.SubmitterName, datefmt.Time(at)+" "+datefmt.Date(at), i18n.T("desk.pages_size", i18n.FormatNumber(submission.Pages), i18n.FormatFileSize(submission.Bytes))), widget.StyleSecondary)}
@@ -89,7 +89,7 @@ func (d *Section) submissionPanel(item meeting.ItemID, submission admin.Submissi
 	return widget.NewPanel(widget.Column(8, objects...)).WithColors(theme.CardBackground, theme.AccentColor)
 }
 
-func (d *Section) acceptSubmission(item meeting.ItemID, submission admin.SubmissionRow) {
+func (d *Section) acceptSubmission(item meeting.ItemID, submission desk.SubmissionRow) {
 	kind := newFileToItemMatcher(nil, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds)).guessDocumentKind(submission.FileName)
 	d.meeting.ShowCommandResult(d.services.MeetingAdmin.AcceptSubmission(d.meeting.ID, item, submission.ID, titleFromFileName(submission.FileName), kind))
 }

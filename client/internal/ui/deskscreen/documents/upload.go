@@ -7,8 +7,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -18,7 +18,7 @@ import (
 
 // replaceDocument uploads a file as a new version of a document. Undo makes the previous version current again. Undo
 // does not delete the uploaded version, because someone may already have seen it.
-func (d *Section) replaceDocument(item meeting.ItemID, doc agenda.DocumentRow, f admin.File) {
+func (d *Section) replaceDocument(item meeting.ItemID, doc agenda.DocumentRow, f desk.File) {
 	d.meeting.RecordUndoStep(*d.startNewVersionUpload(item, doc.ID, i18n.T("desk.did_replace", doc.Title), func() string { return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, item, doc.ID, f) }))
 	d.meeting.ShowCommandResult(nil)
 }
@@ -40,14 +40,14 @@ func (d *Section) startNewVersionUpload(item meeting.ItemID, id meeting.Document
 			return nil
 		}
 		after = now.LatestVersion()
-		return d.meeting.Submit(admin.NewVersionCommand(item, id, before.LatestVersion()))
+		return d.meeting.Submit(desk.NewVersionCommand(item, id, before.LatestVersion()))
 	}
 	s.Redo = func() error {
 		if after.Hash == "" {
 			upload = send()
 			return nil
 		}
-		return d.meeting.Submit(admin.NewVersionCommand(item, id, after))
+		return d.meeting.Submit(desk.NewVersionCommand(item, id, after))
 	}
 	return s
 }
@@ -98,7 +98,7 @@ func combinedNotice(uploads []*meetingedit.UndoStep, success string) string {
 }
 
 // startNewDocumentUpload uploads a file as a new document and returns the undo step.
-func (d *Section) startNewDocumentUpload(item meeting.ItemID, f admin.File) *meetingedit.UndoStep {
+func (d *Section) startNewDocumentUpload(item meeting.ItemID, f desk.File) *meetingedit.UndoStep {
 	svc := d.services.MeetingAdmin
 	upload := svc.AttachFile(d.meeting.ID, item, f)
 	var whole meeting.Document
@@ -139,7 +139,7 @@ func (d *Section) HandleDroppedFiles(uris []fyne.URI, selectedIsVisible bool) {
 		return
 	}
 	var rejected []string
-	var files []admin.File
+	var files []desk.File
 	for _, u := range uris {
 		if filepicker.IsSupportedFileType(u.Name()) {
 			files = append(files, filepicker.FileFromURI(u))
@@ -156,8 +156,8 @@ func (d *Section) HandleDroppedFiles(uris []fyne.URI, selectedIsVisible bool) {
 
 // unpackAndUploadFiles unpacks archives and uploads the files. For several files it first opens the page that assigns
 // them to items.
-func (d *Section) unpackAndUploadFiles(files []admin.File, rejectedNames []string, fallbackItem meeting.ItemID) {
-	d.options.FilePicker.UnpackArchives(files, rejectedNames, func(files []admin.File, rejected []string, problem string) {
+func (d *Section) unpackAndUploadFiles(files []desk.File, rejectedNames []string, fallbackItem meeting.ItemID) {
+	d.options.FilePicker.UnpackArchives(files, rejectedNames, func(files []desk.File, rejected []string, problem string) {
 		d.meeting.Notice = problem
 		if len(rejected) > 0 {
 			d.meeting.Notice = strings.TrimPrefix(problem+"\n"+unsupportedFilesText(rejected), "\n")
@@ -185,7 +185,7 @@ func unsupportedFilesText(names []string) string {
 	return out
 }
 
-func (d *Section) attachFiles(item meeting.ItemID, files []admin.File) {
+func (d *Section) attachFiles(item meeting.ItemID, files []desk.File) {
 	if over := len(files) - filepicker.MaxFiles; over > 0 {
 		files = files[:filepicker.MaxFiles]
 		d.meeting.SetNotice(i18n.T("desk.files_over", i18n.FormatNumber(filepicker.MaxFiles), i18n.FormatNumber(over)))

@@ -7,8 +7,8 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/documents"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/display"
@@ -60,7 +60,7 @@ func (a *agendaView) itemCells(i agenda.ItemRow) []table.Cell {
 	case i.Restricted && note.Text == "":
 		note = table.ChipCell(i18n.T("desk.restricted_short"), widget.ChipNeutral)
 	}
-	return []table.Cell{{Text: i.Number, Bold: i.Parent == ""}, title, {Text: i.ReporterName}, {Text: minutesText(admin.ItemFormOf(i).PlannedMinutes)}, note}
+	return []table.Cell{{Text: i.Number, Bold: i.Parent == ""}, title, {Text: i.ReporterName}, {Text: minutesText(desk.ItemFormOf(i).PlannedMinutes)}, note}
 }
 
 // fillTable shows rows, and adds the editors to those of items. A narrow window edits in the panel instead.
@@ -86,9 +86,9 @@ func (a *agendaView) fillTable(rows []table.Row) {
 // the first click on an item only shows its details.
 func (ed *Editor) makeEditable(row *table.Row, presenters presenterChoices) {
 	id := meeting.ItemID(row.ID)
-	edit := func(parse func(f *admin.ItemForm, typed string) (problem string)) func(string) string {
+	edit := func(parse func(f *desk.ItemForm, typed string) (problem string)) func(string) string {
 		return func(typed string) (problem string) {
-			ed.changeItem(id, func(f *admin.ItemForm) {
+			ed.changeItem(id, func(f *desk.ItemForm) {
 				edited := *f
 				if problem = parse(&edited, strings.TrimSpace(typed)); problem == "" {
 					*f = edited
@@ -98,10 +98,10 @@ func (ed *Editor) makeEditable(row *table.Row, presenters presenterChoices) {
 		}
 	}
 	if row.Highlighted {
-		row.Cells[titleColumn].OnEdit = edit(func(f *admin.ItemForm, typed string) string { return cleanInto(&f.Title, typed, 1, meeting.MaxTitle) })
+		row.Cells[titleColumn].OnEdit = edit(func(f *desk.ItemForm, typed string) string { return cleanInto(&f.Title, typed, 1, meeting.MaxTitle) })
 	}
 	row.Cells[presenterColumn] = presenters.cell(row.Cells[presenterColumn].Text, func(who meeting.PersonID) { ed.setPresenter(id, who) })
-	row.Cells[minutesColumn].OnEdit = edit(func(f *admin.ItemForm, typed string) string { return parseMinutes(&f.PlannedMinutes, typed) })
+	row.Cells[minutesColumn].OnEdit = edit(func(f *desk.ItemForm, typed string) string { return parseMinutes(&f.PlannedMinutes, typed) })
 }
 
 // cleanInto stores a typed line in field, or returns why it is not valid.
@@ -145,19 +145,19 @@ func (c presenterChoices) cell(name string, onChosen func(meeting.PersonID)) tab
 }
 
 // changeItem applies change to an item's current values, saves what differs, records an undo step and shows the result.
-func (ed *Editor) changeItem(id meeting.ItemID, change func(*admin.ItemForm)) {
+func (ed *Editor) changeItem(id meeting.ItemID, change func(*desk.ItemForm)) {
 	i, ok := ed.Meeting.FindItem(id)
 	if !ok {
 		ed.Meeting.ShowCommandResult(device.NewError(meeting.NotFound))
 		return
 	}
-	edited, tracker := admin.ItemFormOf(i), ed.newItemTracker(i)
+	edited, tracker := desk.ItemFormOf(i), ed.newItemTracker(i)
 	change(&edited)
 	ed.Meeting.ShowCommandResult(tracker.Save(edited))
 }
 
 func (ed *Editor) setPresenter(id meeting.ItemID, who meeting.PersonID) {
-	ed.changeItem(id, func(f *admin.ItemForm) { f.Reporter = who })
+	ed.changeItem(id, func(f *desk.ItemForm) { f.Reporter = who })
 }
 
 // confirmRemoveRow asks, and then removes a document, or an item from the draft.

@@ -6,8 +6,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -26,7 +26,7 @@ func (ed *Editor) NextStep() pane.Step {
 		return pane.Step{}
 	}
 	lacks := func(key string) bool {
-		return slices.ContainsFunc(v.PublishProblems, func(p admin.PublishProblem) bool { return p.MessageKey == key })
+		return slices.ContainsFunc(v.PublishProblems, func(p desk.PublishProblem) bool { return p.MessageKey == key })
 	}
 	switch {
 	case lacks("desk.lacking_chair"):
@@ -62,7 +62,7 @@ func (ed *Editor) choosePeople() {
 }
 
 // fixPublishProblem leads to the place where the user can fix a problem found by the checks before publishing.
-func (ed *Editor) fixPublishProblem(c admin.PublishProblem) {
+func (ed *Editor) fixPublishProblem(c desk.PublishProblem) {
 	switch {
 	case (c.MessageKey == "desk.lacking_audience" || c.MessageKey == "desk.lacking_item_chair") && len(c.Items) > 0:
 		ed.chooseAudience(c.Items[0])
@@ -93,7 +93,7 @@ func (ed *Editor) fixPublishProblem(c admin.PublishProblem) {
 // openGuestWithoutHonorific opens the form of the first such guest, or says who can fill it in.
 func (ed *Editor) openGuestWithoutHonorific() {
 	people := ed.Meeting.View.People
-	at := slices.IndexFunc(people, func(p admin.ParticipantRow) bool { return p.IsGuest() && p.Honorific == "" })
+	at := slices.IndexFunc(people, func(p desk.ParticipantRow) bool { return p.IsGuest() && p.Honorific == "" })
 	if at >= 0 && !ed.options.OnOpenPerson(people[at].Person) {
 		ed.Meeting.SetNotice(i18n.T("desk.honorific_help", people[at].Name))
 	}
@@ -139,7 +139,7 @@ func (ed *Editor) checks() display.Section {
 
 // documentDeadlineText gives the deadline for documents, or "". It adds a warning if the holidays of the deadline's year are
 // not known yet, because the date may then be wrong.
-func documentDeadlineText(v admin.MeetingEditorView) string {
+func documentDeadlineText(v desk.MeetingEditorView) string {
 	if v.DocumentDeadline.IsZero() {
 		return ""
 	}
@@ -153,7 +153,7 @@ func documentDeadlineText(v admin.MeetingEditorView) string {
 	return text
 }
 
-func publishProblemText(c admin.PublishProblem) string {
+func publishProblemText(c desk.PublishProblem) string {
 	if c.Count > 0 {
 		return i18n.N(c.MessageKey, c.Count)
 	}

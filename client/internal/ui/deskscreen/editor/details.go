@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/documents"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
@@ -78,7 +78,7 @@ func (ed *Editor) unitField(i agenda.ItemRow) *input.DropDown {
 	options := input.MenuLabels(units...)
 	options[0].Label = i18n.T("units.not_chosen")
 	return input.NewDropDown(i18n.T("desk.item_unit"), options, slices.Index(units, i.Unit), func(n int) {
-		ed.changeItem(i.ID, func(f *admin.ItemForm) { f.Unit = units[n] })
+		ed.changeItem(i.ID, func(f *desk.ItemForm) { f.Unit = units[n] })
 	})
 }
 

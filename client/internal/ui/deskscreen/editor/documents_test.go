@@ -11,7 +11,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/storage"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -100,7 +100,7 @@ func TestUploadProgressReusesRow(t *testing.T) {
 		b.TapCard("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
 		before := desktest.FindAll[*widget.ProgressRow](b.Canvas)[0]
 		b.Fake.View.Uploads[0].SentBytes = 41_000_000
-		b.Fake.View.Uploads[0].Stage = admin.UploadProcessing
+		b.Fake.View.Uploads[0].Stage = desk.UploadProcessing
 		b.Host.Refresh()
 		if after := desktest.FindAll[*widget.ProgressRow](b.Canvas)[0]; after != before || !b.ShowsText(i18n.T("desk.reading_file")) {
 			t.Error("the row was rebuilt or not updated")
@@ -168,11 +168,11 @@ func TestAddedNoticeWaitsForUploads(t *testing.T) {
 	suite.Run(t, desktest.ReadyToPublishView(), func(b harness) {
 		b.UI.selectItem("i2")
 		addDocuments(b, "desk.add_documents")
-		b.Fake.View.Uploads = []admin.Upload{{ID: "up2", Item: "i2", Stage: admin.UploadSending}}
+		b.Fake.View.Uploads = []desk.Upload{{ID: "up2", Item: "i2", Stage: desk.UploadSending}}
 		b.Host.Refresh()
 		desktest.AdvanceTime(3 * pane.NoticeDuration) // a slow upload
-		for stage, want := range map[admin.UploadStage]bool{admin.UploadWaiting: false, admin.UploadSending: false, admin.UploadFailed: false, admin.UploadDone: true} {
-			b.Fake.View.Uploads = []admin.Upload{{ID: "up1", Item: "i2", Stage: admin.UploadDone}, {ID: "up2", Item: "i2", Stage: stage, ErrorCode: "network"}}
+		for stage, want := range map[desk.UploadStage]bool{desk.UploadWaiting: false, desk.UploadSending: false, desk.UploadFailed: false, desk.UploadDone: true} {
+			b.Fake.View.Uploads = []desk.Upload{{ID: "up1", Item: "i2", Stage: desk.UploadDone}, {ID: "up2", Item: "i2", Stage: stage, ErrorCode: "network"}}
 			b.Host.Refresh()
 			if got := b.ShowsText(i18n.N("desk.did_documents", 2)); got != want {
 				t.Errorf("stage %v: the notice is shown: %t", stage, got)

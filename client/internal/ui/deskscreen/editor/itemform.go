@@ -8,8 +8,8 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/agendatext"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/display"
@@ -44,11 +44,11 @@ type itemFields struct {
 	restrictedParentItem  *agenda.ItemRow
 	widerThanParentOption *form.OptionGroup
 	// editTracker remembers the values that were last loaded into the form's fields or saved from them.
-	editTracker meetingedit.FormEditTracker[admin.ItemForm]
+	editTracker meetingedit.FormEditTracker[desk.ItemForm]
 }
 
 // newItemFields creates the fields for an item, or for a new item if itemID is "".
-func newItemFields(ed *Editor, itemID meeting.ItemID, values admin.ItemForm) *itemFields {
+func newItemFields(ed *Editor, itemID meeting.ItemID, values desk.ItemForm) *itemFields {
 	f := form.New(ed.host, "item", ed.Meeting.ID, string(itemID), string(values.Parent))
 	minutes := minutesText(values.PlannedMinutes)
 	x := &itemFields{editor: ed, form: f, audience: slices.Clone(values.Audience),
@@ -120,9 +120,9 @@ func (x *itemFields) objects() []fyne.CanvasObject {
 		pane.EqualColumnsOrStack(theme.Gap, 220, widget.Column(0, x.minutes.Field), widget.Column(0, x.kind)), widget.Column(8, who...)}
 }
 
-func (x *itemFields) readFormValues() admin.ItemForm {
+func (x *itemFields) readFormValues() desk.ItemForm {
 	minutes, _ := strconv.Atoi(x.minutes.Value())
-	return admin.ItemForm{Title: x.title.Value(), Unit: x.unit.Value(), Reporter: x.presenter.Selected(), Kind: itemKinds[max(x.kind.Selected(), 0)], PlannedMinutes: minutes,
+	return desk.ItemForm{Title: x.title.Value(), Unit: x.unit.Value(), Reporter: x.presenter.Selected(), Kind: itemKinds[max(x.kind.Selected(), 0)], PlannedMinutes: minutes,
 		Restricted: x.restrictedOption.SelectedIndex() >= 0, Audience: x.audience, AudienceWiderThanParent: x.widerThanParentOption.SelectedIndex() >= 0, Parent: x.editTracker.BaseValue.Parent}
 }
 
@@ -177,17 +177,17 @@ func (x *itemFields) pickAudience() {
 }
 
 func (ed *Editor) openNewItem() {
-	ed.openNewItemForm(admin.ItemForm{Kind: meeting.ItemDiscuss}, i18n.T("desk.add_item"))
+	ed.openNewItemForm(desk.ItemForm{Kind: meeting.ItemDiscuss}, i18n.T("desk.add_item"))
 }
 
 // addSubItem opens the form for a new sub-item. The list of people who may see the sub-item is prefilled from the
 // parent item.
 func (ed *Editor) addSubItem(parent agenda.ItemRow) {
-	ed.openNewItemForm(admin.ItemForm{Kind: parent.Kind, Parent: parent.ID, Unit: parent.Unit, Reporter: parent.ReporterID, Restricted: parent.Restricted,
+	ed.openNewItemForm(desk.ItemForm{Kind: parent.Kind, Parent: parent.ID, Unit: parent.Unit, Reporter: parent.ReporterID, Restricted: parent.Restricted,
 		Audience: parent.Audience}, i18n.T("desk.add_sub_item_to", parent.Number))
 }
 
-func (ed *Editor) openNewItemForm(f admin.ItemForm, title string) {
+func (ed *Editor) openNewItemForm(f desk.ItemForm, title string) {
 	x := newItemFields(ed, "", f)
 	if f.Parent == "" {
 		x.proposeKindFromTitle()
@@ -217,26 +217,26 @@ func (x *itemFields) proposeKindFromTitle() {
 
 // editItem opens the autosaving form of an item.
 func (ed *Editor) editItem(i agenda.ItemRow) {
-	x := newItemFields(ed, i.ID, admin.ItemFormOf(i))
+	x := newItemFields(ed, i.ID, desk.ItemFormOf(i))
 	x.editTracker = ed.newItemTracker(i)
 	x.form.Autosave, x.form.OnModelChange = x.save, x.applyRemoteChanges
 	x.form.Open(i18n.JoinWithDots(i18n.T("common.edit"), i18n.T("agenda.item", i.Number)), i18n.T("common.done"), x.objects()...)
 }
 
 // newItemTracker returns the tracker that saves changes to an item and records their undo step.
-func (ed *Editor) newItemTracker(i agenda.ItemRow) meetingedit.FormEditTracker[admin.ItemForm] {
-	return meetingedit.FormEditTracker[admin.ItemForm]{Session: ed.Meeting, BaseValue: admin.ItemFormOf(i), Merge: mergeItem, Equal: sameItem,
-		Current:  func() (admin.ItemForm, bool) { now, ok := ed.Meeting.FindItem(i.ID); return admin.ItemFormOf(now), ok },
-		Set:      func(now, want admin.ItemForm) error { return ed.setItem(i.ID, now, want) },
+func (ed *Editor) newItemTracker(i agenda.ItemRow) meetingedit.FormEditTracker[desk.ItemForm] {
+	return meetingedit.FormEditTracker[desk.ItemForm]{Session: ed.Meeting, BaseValue: desk.ItemFormOf(i), Merge: mergeItem, Equal: sameItem,
+		Current:  func() (desk.ItemForm, bool) { now, ok := ed.Meeting.FindItem(i.ID); return desk.ItemFormOf(now), ok },
+		Set:      func(now, want desk.ItemForm) error { return ed.setItem(i.ID, now, want) },
 		Describe: func() string { now, _ := ed.Meeting.FindItem(i.ID); return i18n.T("desk.did_item", now.Number) }}
 }
 
-func sameItem(a, b admin.ItemForm) bool {
+func sameItem(a, b desk.ItemForm) bool {
 	return a.Title == b.Title && a.Unit == b.Unit && a.Reporter == b.Reporter && a.Kind == b.Kind && a.PlannedMinutes == b.PlannedMinutes &&
 		a.Restricted == b.Restricted && a.AudienceWiderThanParent == b.AudienceWiderThanParent && slices.Equal(a.Audience, b.Audience)
 }
 
-func mergeItem(current, from, to admin.ItemForm, ifUnchanged bool) admin.ItemForm {
+func mergeItem(current, from, to desk.ItemForm, ifUnchanged bool) desk.ItemForm {
 	form.MergeField(&current.Title, from.Title, to.Title, ifUnchanged)
 	form.MergeField(&current.Unit, from.Unit, to.Unit, ifUnchanged)
 	form.MergeField(&current.Reporter, from.Reporter, to.Reporter, ifUnchanged)
@@ -262,7 +262,7 @@ func runUntilFirstError(commands ...func() error) error {
 
 // setItem changes an agenda item from the current values to the wanted values. It sends commands only for the fields
 // that differ.
-func (ed *Editor) setItem(id meeting.ItemID, current, want admin.ItemForm) error {
+func (ed *Editor) setItem(id meeting.ItemID, current, want desk.ItemForm) error {
 	brief, audience := current, current
 	brief.Title, brief.Unit, brief.Reporter, brief.Kind, brief.PlannedMinutes = want.Title, want.Unit, want.Reporter, want.Kind, want.PlannedMinutes
 	audience.Restricted, audience.Audience, audience.AudienceWiderThanParent = want.Restricted, want.Audience, want.AudienceWiderThanParent

@@ -8,8 +8,8 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
@@ -86,7 +86,7 @@ func BenchmarkHugeMeeting(b *testing.B) {
 		r.View.Items = slices.Delete(r.View.Items, 3, 4)
 	})
 	desktest.BenchmarkUIBlockTime(b, "upload progress", desktest.MaxUIBlockTime, func(n int) {
-		r.View.Uploads = []admin.Upload{{ID: "u", Item: "i0", Name: "x.pdf", TotalBytes: 1 << 30, SentBytes: int64(n), Stage: admin.UploadSending}}
+		r.View.Uploads = []desk.Upload{{ID: "u", Item: "i0", Name: "x.pdf", TotalBytes: 1 << 30, SentBytes: int64(n), Stage: desk.UploadSending}}
 		host.Refresh()
 	})
 }

@@ -9,7 +9,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/agendatext"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -44,7 +44,7 @@ func (ed *Editor) parseAgenda(pasted string) (items []parsedItem) {
 }
 
 // addItem adds an item at the end of the agenda or of its parent, selects it and records an undo step.
-func (ed *Editor) addItem(f admin.ItemForm) (meeting.ItemID, error) {
+func (ed *Editor) addItem(f desk.ItemForm) (meeting.ItemID, error) {
 	m, svc := ed.Meeting, ed.services.MeetingAdmin
 	id, err := svc.AddItem(m.ID, f, "")
 	if err != nil {
@@ -70,7 +70,7 @@ func (a *agendaView) newQuickAddField() *input.TextField {
 	f.SetText(a.quickAddText)
 	f.OnChanged = func(typed string) { a.quickAddText = typed }
 	f.OnSubmitted = func(typed string) {
-		var item admin.ItemForm
+		var item desk.ItemForm
 		if problem := cleanInto(&item.Title, typed, 1, meeting.MaxTitle); problem != "" {
 			f.SetError(problem)
 			a.content.Refresh()
@@ -210,7 +210,7 @@ func (p *pastePage) add() {
 		if len(ticked) == 0 || ticked[0] != strconv.Itoa(n) {
 			return nil
 		}
-		f := admin.ItemForm{Title: item.Title, Unit: item.Unit, Reporter: item.presenterID, Kind: item.Kind, PlannedMinutes: item.Minutes}
+		f := desk.ItemForm{Title: item.Title, Unit: item.Unit, Reporter: item.presenterID, Kind: item.Kind, PlannedMinutes: item.Minutes}
 		if item.IsSubItem {
 			f.Parent = parent
 		}

@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/deskscreen/invitations"
@@ -72,7 +72,7 @@ func TestSendingSaysWhoGetsWhatAndMailsOnceTheServerHasTheMeeting(t *testing.T) 
 		meeting.Draft:     {meeting.Publish{}}, // the server has refused
 	} {
 		f := fakeBeforeSending()
-		f.View.UnitRows = []admin.InvitedUnitRow{{ID: "u", Name: "Sở Y tế"}}
+		f.View.UnitRows = []desk.InvitedUnitRow{{ID: "u", Name: "Sở Y tế"}}
 		suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
 			b.ShowTab("desk.tab_invitation")
 			b.FindRow(i18n.T("desk.unit_unreachable"))
@@ -124,8 +124,8 @@ func TestSendingOfflinePromisesNoEmail(t *testing.T) {
 
 func TestGuestWithoutFormOfAddressLeadsToTheStaffList(t *testing.T) {
 	v := desktest.DraftMeetingView()
-	v.PublishProblems = []admin.PublishProblem{{MessageKey: "desk.lacking_honorific", Count: 1}}
-	v.People = []admin.ParticipantRow{{Participant: meeting.Participant{Person: "an", Name: "Lê An", Member: true}, RoleMessageKey: "role.member"},
+	v.PublishProblems = []desk.PublishProblem{{MessageKey: "desk.lacking_honorific", Count: 1}}
+	v.People = []desk.ParticipantRow{{Participant: meeting.Participant{Person: "an", Name: "Lê An", Member: true}, RoleMessageKey: "role.member"},
 		{Participant: meeting.Participant{Person: "hoa", Name: "Đỗ Hòa", WholeMeetingGuest: true}, RoleMessageKey: "role.guest"}}
 	for _, mayEdit := range []bool{true, false} {
 		suite.Run(t, v, func(b harness) {
@@ -226,7 +226,7 @@ func TestUnitDraftIsPassedToTheOffice(t *testing.T) {
 			t.Error("the room's secretaries, and only they, must be offered")
 		}
 		b.Host.Back()
-		f.View.People = append(f.View.People, admin.ParticipantRow{Participant: meeting.Participant{}.WithDetailsOf(clerk).WithRole(meeting.Secretary)})
+		f.View.People = append(f.View.People, desk.ParticipantRow{Participant: meeting.Participant{}.WithDetailsOf(clerk).WithRole(meeting.Secretary)})
 		if b.Host.Refresh(); b.UI.NextStep().Run != nil || b.UI.NextStep().Missing != i18n.T("desk.awaits_office", clerk.Name) {
 			t.Errorf("the author's step is %+v", b.UI.NextStep())
 		}

@@ -7,7 +7,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -22,7 +22,7 @@ const readinessPollInterval = 10 * time.Second
 // readinessCard shows how many devices have all documents.
 type readinessCard struct {
 	editor    *Editor
-	counts    admin.Readiness
+	counts    desk.Readiness
 	fetchedAt time.Time
 }
 
@@ -34,7 +34,7 @@ func (c *readinessCard) isNeeded() bool {
 // fetchIfDue counts the devices again. After a failure the card is hidden, because its numbers would be out of date.
 func (c *readinessCard) fetchIfDue() {
 	if !c.isNeeded() {
-		c.counts, c.fetchedAt = admin.Readiness{}, time.Time{}
+		c.counts, c.fetchedAt = desk.Readiness{}, time.Time{}
 		return
 	}
 	if !clock.IsPollDue(&c.fetchedAt, readinessPollInterval) {
@@ -42,7 +42,7 @@ func (c *readinessCard) fetchIfDue() {
 	}
 	h := c.editor.host
 	pane.Fetch(h, protocol.ListDevices.At(), func(all protocol.AllDevices, _ error) {
-		if counts := admin.CountReadyDevices(all.Devices, c.editor.Meeting.View.People); counts != c.counts {
+		if counts := desk.CountReadyDevices(all.Devices, c.editor.Meeting.View.People); counts != c.counts {
 			c.counts = counts
 			h.Refresh()
 		}

@@ -4,6 +4,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/documents"
 	"phonghop/client/internal/ui/deskscreen/invitations"
 	"phonghop/client/internal/ui/deskscreen/participants"
@@ -27,10 +28,10 @@ type Services struct {
 // AgendaService is implemented by agenda.Service.
 type AgendaService interface{ Meetings() agenda.MeetingsView }
 
-// MeetingAdmin is implemented by admin.MeetingService.
+// MeetingAdmin is implemented by desk.MeetingService.
 type MeetingAdmin interface {
-	MeetingEditorView(meetingID string) admin.MeetingEditorView
-	AddItem(meetingID string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, error)
+	MeetingEditorView(meetingID string) desk.MeetingEditorView
+	AddItem(meetingID string, f desk.ItemForm, before meeting.ItemID) (meeting.ItemID, error)
 	// AddTaskReviewItem puts the open tasks on the agenda, or updates their list if it is already there.
 	AddTaskReviewItem(meetingID string, done func(item meeting.ItemID, err error))
 }

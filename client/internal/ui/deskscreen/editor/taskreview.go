@@ -7,8 +7,8 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -38,7 +38,7 @@ func (r *taskReviewControl) fetchIfNeeded() {
 		return
 	}
 	r.statsFetched, r.meetingKind = true, kind
-	pane.Fetch(h, admin.TasksToReview(kind), func(all protocol.TaskStats, err error) {
+	pane.Fetch(h, desk.TasksToReview(kind), func(all protocol.TaskStats, err error) {
 		if err != nil || kind != r.meetingKind {
 			return
 		}

@@ -10,7 +10,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -21,7 +21,7 @@ import (
 // Service is the part of admin.RoomService that this package uses.
 type Service interface {
 	Emblem() []byte
-	SetEmblem(file *admin.File, done func(error))
+	SetEmblem(file *desk.File, done func(error))
 }
 
 // previewSize is the side length of the preview at 100 % scale.
@@ -30,12 +30,12 @@ const previewSize = 96
 type page struct {
 	host      *pane.Host
 	service   Service
-	pickFiles func(onChosen func([]admin.File))
+	pickFiles func(onChosen func([]desk.File))
 	lastErr   error
 }
 
 // New returns the section. pickFiles lets the user choose an image file.
-func New(host *pane.Host, service Service, pickFiles func(onChosen func([]admin.File))) *section.View {
+func New(host *pane.Host, service Service, pickFiles func(onChosen func([]desk.File))) *section.View {
 	p := &page{host: host, service: service, pickFiles: pickFiles}
 	view := section.NewColumn(func() any { return []any{service.Emblem(), device.ErrorCode(p.lastErr)} }, p.build)
 	view.Actions = func() section.Actions {
@@ -62,14 +62,14 @@ func (p *page) build() (objects []fyne.CanvasObject) {
 }
 
 func (p *page) choose() {
-	p.pickFiles(func(files []admin.File) {
+	p.pickFiles(func(files []desk.File) {
 		if len(files) > 0 {
 			p.host.Lifecycle.RunOnMainThread(func() { p.set(&files[0]) })
 		}
 	})
 }
 
-func (p *page) set(file *admin.File) {
+func (p *page) set(file *desk.File) {
 	p.service.SetEmblem(file, p.host.Lifecycle.MainThreadCallback(func(err error) {
 		p.lastErr = err
 		p.host.Refresh()

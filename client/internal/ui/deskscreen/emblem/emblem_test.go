@@ -10,7 +10,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -23,7 +23,7 @@ type fakeService struct{ emblem []byte }
 
 func (f fakeService) Emblem() []byte { return f.emblem }
 
-func (fakeService) SetEmblem(_ *admin.File, done func(error)) { done(device.NewError("bad_emblem")) }
+func (fakeService) SetEmblem(_ *desk.File, done func(error)) { done(device.NewError("bad_emblem")) }
 
 func TestScreenshots(t *testing.T) {
 	var square bytes.Buffer

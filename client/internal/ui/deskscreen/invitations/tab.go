@@ -8,8 +8,8 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -78,8 +78,8 @@ func (t *tab) Refresh() {
 }
 
 // invitees returns the participants who get an invitation.
-func (inv *Pages) invitees() []admin.ParticipantRow {
-	return slices.DeleteFunc(slices.Clone(inv.meeting.View.People), func(p admin.ParticipantRow) bool { return p.HasRole(meeting.Projector) })
+func (inv *Pages) invitees() []desk.ParticipantRow {
+	return slices.DeleteFunc(slices.Clone(inv.meeting.View.People), func(p desk.ParticipantRow) bool { return p.HasRole(meeting.Projector) })
 }
 
 // unitPrefix starts the ID of an invited unit's row.

@@ -7,7 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
@@ -90,7 +90,7 @@ func (inv *Pages) recordDocumentCopy() {
 // invitationFingerprint returns a value that changes whenever the status must be fetched again. The value
 // includes the connection status. The server lacks this device's edits until the server acknowledges them, so
 // the status must be fetched again at that point.
-func invitationFingerprint(v admin.MeetingEditorView) []any {
+func invitationFingerprint(v desk.MeetingEditorView) []any {
 	parts := []any{v.Status.ConnState, v.Status.PendingCommands, v.Form, v.CancellationReason, v.IsUnitDraft, v.People}
 	for _, i := range v.Items {
 		parts = append(parts, i.Number, i.Title, i.ReporterName, i.Unit, i.PlannedTime, i.State, i.Restricted, i.Audience)

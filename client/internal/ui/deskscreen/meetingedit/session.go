@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/shared/domain/meeting"
@@ -19,19 +19,19 @@ type Session struct {
 	Host *pane.Host
 	ID   string
 	// View is the meeting's data as read by the last call of Reload.
-	View           admin.MeetingEditorView
+	View           desk.MeetingEditorView
 	SelectedItemID meeting.ItemID
 	RefusalCode    string // error code of the last command that has no form of its own
 	Notice         string // informational message, such as why a dropped file was refused
 	History        UndoHistory
 	isSendRefused  bool // see RefuseSending
 	commands       device.Submitter
-	loadView       func(meetingID string) admin.MeetingEditorView
+	loadView       func(meetingID string) desk.MeetingEditorView
 }
 
 // New creates the editing session of a meeting. The load function must return the meeting's current view model. Call
 // Reload before using View.
-func New(host *pane.Host, id string, commands device.Submitter, load func(meetingID string) admin.MeetingEditorView) *Session {
+func New(host *pane.Host, id string, commands device.Submitter, load func(meetingID string) desk.MeetingEditorView) *Session {
 	return &Session{Host: host, ID: id, commands: commands, loadView: load}
 }
 
@@ -96,13 +96,13 @@ func (m *Session) ParticipantSummary() string {
 }
 
 // Participant returns a participant and whether the person takes part in the meeting.
-func (m *Session) Participant(id meeting.PersonID) (admin.ParticipantRow, bool) {
+func (m *Session) Participant(id meeting.PersonID) (desk.ParticipantRow, bool) {
 	for i := 0; i < len(m.View.People) && id != ""; i++ {
 		if p := &m.View.People[i]; p.Person == id {
 			return *p, true
 		}
 	}
-	return admin.ParticipantRow{}, false
+	return desk.ParticipantRow{}, false
 }
 
 // PresenterOrAudienceCandidates returns the participants who can be chosen to present an agenda item or be given access

@@ -11,8 +11,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -27,7 +27,7 @@ import (
 // which must then stay loaded after the form closes.
 func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool) {
 	mf.services.Device.OpenMeeting(source.ID)
-	m := admin.MeetingForm{Kind: source.Kind, Place: source.Place, Body: source.Body, HostUnit: source.HostUnit, FormOfAddress: mf.services.MeetingAdmin.MeetingEditorView(source.ID).Form.FormOfAddress}
+	m := desk.MeetingForm{Kind: source.Kind, Place: source.Place, Body: source.Body, HostUnit: source.HostUnit, FormOfAddress: mf.services.MeetingAdmin.MeetingEditorView(source.ID).Form.FormOfAddress}
 	m.Title, m.Starts = guessNextTitleAndStart(source.Title, source.Starts, mf.host.Now())
 	m.Starts = avoidDayOff(mf.services.RoomAdmin.Org().Room.DaysOff, source.Starts, m.Starts)
 	if !source.Ends.IsZero() {
@@ -75,7 +75,7 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 type copyPreviewPanel struct {
 	forms     *Forms
 	sourceID  string
-	summary   admin.CopySummary
+	summary   desk.CopySummary
 	component *pane.Component
 	// chosenItems and chosenOptions hold the check boxes that the user has changed. The others have their defaults.
 	chosenItems   map[meeting.ItemID]bool
@@ -96,14 +96,14 @@ func newCopyPreviewPanel(mf *Forms, sourceID string) *copyPreviewPanel {
 
 // selectedOptions returns the state of the check boxes. By default, the next meeting continues with the unfinished
 // items or, if there are none, repeats the agenda.
-func (x *copyPreviewPanel) selectedOptions() admin.CopyOptions {
+func (x *copyPreviewPanel) selectedOptions() desk.CopyOptions {
 	option := func(o copyOption, byDefault bool) bool {
 		if on, changed := x.chosenOptions[o]; changed {
 			return on
 		}
 		return byDefault
 	}
-	out := admin.CopyOptions{OtherItems: option(copyOtherItems, len(x.summary.Unfinished) == 0), ReviewTasks: option(copyReviewTasks, true)}
+	out := desk.CopyOptions{OtherItems: option(copyOtherItems, len(x.summary.Unfinished) == 0), ReviewTasks: option(copyReviewTasks, true)}
 	out.OtherDocuments = out.OtherItems && option(copyOtherDocuments, false)
 	for _, i := range x.summary.Unfinished {
 		if on, changed := x.chosenItems[i.ID]; on || !changed {

@@ -2,7 +2,7 @@ package meetingform
 
 import (
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -35,12 +35,12 @@ func (d *DetailsForms) openDiscardForm() {
 		widget.NewText(i18n.T("discard.help"), widget.StyleSecondary), reason.Object())
 }
 
-func sameMeeting(a, b admin.MeetingForm) bool {
+func sameMeeting(a, b desk.MeetingForm) bool {
 	return a.Title == b.Title && a.Kind == b.Kind && a.Place == b.Place && a.FormOfAddress == b.FormOfAddress &&
 		a.Body == b.Body && a.HostUnit == b.HostUnit && a.Starts.Equal(b.Starts) && a.Ends.Equal(b.Ends)
 }
 
-func mergeMeeting(current, from, to admin.MeetingForm, ifUnchanged bool) admin.MeetingForm {
+func mergeMeeting(current, from, to desk.MeetingForm, ifUnchanged bool) desk.MeetingForm {
 	form.MergeField(&current.Title, from.Title, to.Title, ifUnchanged)
 	form.MergeField(&current.Kind, from.Kind, to.Kind, ifUnchanged)
 	form.MergeField(&current.Place, from.Place, to.Place, ifUnchanged)
@@ -59,9 +59,9 @@ func mergeMeeting(current, from, to admin.MeetingForm, ifUnchanged bool) admin.M
 func (d *DetailsForms) Open() {
 	x := newMeetingFields(d.forms, d.meeting.ID, d.meeting.View.Form)
 	x.addOrganizerFields(d.forms.services.RoomAdmin.Org(), d.meeting.View.Form, false, d.meeting.View.IsUnitDraft)
-	e := &meetingedit.FormEditTracker[admin.MeetingForm]{Session: d.meeting, BaseValue: d.meeting.View.Form, Merge: mergeMeeting, Equal: sameMeeting,
-		Current: func() (admin.MeetingForm, bool) { return d.meeting.View.Form, d.meeting.View.Exists },
-		Set: func(current, want admin.MeetingForm) error {
+	e := &meetingedit.FormEditTracker[desk.MeetingForm]{Session: d.meeting, BaseValue: d.meeting.View.Form, Merge: mergeMeeting, Equal: sameMeeting,
+		Current: func() (desk.MeetingForm, bool) { return d.meeting.View.Form, d.meeting.View.Exists },
+		Set: func(current, want desk.MeetingForm) error {
 			return d.meeting.Submit(meeting.Describe{Description: want.Description(), WithoutBody: want.Body == "" && current.Body != ""})
 		},
 		Describe: func() string { return i18n.T("desk.did_details") }}

@@ -7,7 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -39,7 +39,7 @@ type meetingFields struct {
 
 // newMeetingFields creates the fields of the meeting form. draftID is the key under which unsent input is saved on the
 // device. It is the ID of the meeting being edited or copied.
-func newMeetingFields(mf *Forms, draftID string, m admin.MeetingForm) *meetingFields {
+func newMeetingFields(mf *Forms, draftID string, m desk.MeetingForm) *meetingFields {
 	f := form.New(mf.host, "meeting", draftID)
 	f.UseFullWidth = true
 	title := f.AddInput(i18n.T("desk.meeting_title"), i18n.T("desk.meeting_title_hint"), m.Title, true, meeting.MaxTitle)
@@ -54,7 +54,7 @@ func newMeetingFields(mf *Forms, draftID string, m admin.MeetingForm) *meetingFi
 }
 
 // addScheduleInputs adds the fields for the place and the time to a form. The other fields of the result are nil.
-func addScheduleInputs(mf *Forms, f *form.Form, m admin.MeetingForm) *meetingFields {
+func addScheduleInputs(mf *Forms, f *form.Form, m desk.MeetingForm) *meetingFields {
 	x := &meetingFields{form: f, conflicts: pane.NewComponent(),
 		place:     f.AddInput(i18n.T("desk.place"), i18n.T("desk.place_hint"), m.Place, false, meeting.MaxPlace),
 		firstDay:  f.AddInput(i18n.T("desk.date"), i18n.T("desk.date_hint"), form.FormatDate(m.Starts), false, 20),
@@ -82,7 +82,7 @@ func (x *meetingFields) timeFields() fyne.CanvasObject {
 
 // readFormValues returns the form's values. If the times are inconsistent, it shows an error under the field and
 // returns false.
-func (x *meetingFields) readFormValues() (admin.MeetingForm, bool) {
+func (x *meetingFields) readFormValues() (desk.MeetingForm, bool) {
 	m, ok := x.readSchedule()
 	m.Title, m.Kind, m.FormOfAddress = x.title.Value(), x.kind.Value(), formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)]
 	m.Body, m.HostUnit = x.body.Selected(), x.hostUnit.Selected()
@@ -90,12 +90,12 @@ func (x *meetingFields) readFormValues() (admin.MeetingForm, bool) {
 }
 
 // readSchedule is like readFormValues, for only the place and the time.
-func (x *meetingFields) readSchedule() (admin.MeetingForm, bool) {
+func (x *meetingFields) readSchedule() (desk.MeetingForm, bool) {
 	from, to, field, message := parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value())
 	if message != "" {
 		x.form.ShowFieldError(map[string]*form.Input{"day": x.firstDay, "from": x.startTime, "to": x.endTime}[field], message)
 	}
-	return admin.MeetingForm{Place: x.place.Value(), Starts: from, Ends: to}, message == ""
+	return desk.MeetingForm{Place: x.place.Value(), Starts: from, Ends: to}, message == ""
 }
 
 // parseTimeRange combines two date texts and two time-of-day texts into a start and an end. Each text must be valid or
@@ -132,8 +132,8 @@ func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string)
 
 // readValidValues returns the form's values. For each field with invalid input, it uses the value from base. It does
 // not report inconsistent start and end times; that happens only when the form is closed.
-func (x *meetingFields) readValidValues(base admin.MeetingForm) admin.MeetingForm {
-	m := admin.MeetingForm{Title: x.title.ValueOr(base.Title), Kind: x.kind.ValueOr(base.Kind), Place: x.place.ValueOr(base.Place), FormOfAddress: formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)],
+func (x *meetingFields) readValidValues(base desk.MeetingForm) desk.MeetingForm {
+	m := desk.MeetingForm{Title: x.title.ValueOr(base.Title), Kind: x.kind.ValueOr(base.Kind), Place: x.place.ValueOr(base.Place), FormOfAddress: formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)],
 		Starts: base.Starts, Ends: base.Ends, Body: x.body.Selected(), HostUnit: cmp.Or(x.hostUnit.Selected(), base.HostUnit)}
 	if m.Body == "" && !x.isBodyCleared {
 		m.Body = base.Body
@@ -150,7 +150,7 @@ func (x *meetingFields) readValidValues(base admin.MeetingForm) admin.MeetingFor
 }
 
 // applyRemoteChanges shows other users' changes in the fields that this user has not edited.
-func (x *meetingFields) applyRemoteChanges(base, current admin.MeetingForm) {
+func (x *meetingFields) applyRemoteChanges(base, current desk.MeetingForm) {
 	x.title.ApplyRemoteChange(base.Title, current.Title)
 	x.kind.ApplyRemoteChange(base.Kind, current.Kind)
 	x.place.ApplyRemoteChange(base.Place, current.Place)
@@ -170,7 +170,7 @@ func (x *meetingFields) applyRemoteChanges(base, current admin.MeetingForm) {
 }
 
 // lastDayText returns the end date, or "" if the meeting ends on the day it starts.
-func lastDayText(m admin.MeetingForm) string {
+func lastDayText(m desk.MeetingForm) string {
 	if m.Ends.IsZero() || form.FormatDate(m.Ends) == form.FormatDate(m.Starts) {
 		return ""
 	}

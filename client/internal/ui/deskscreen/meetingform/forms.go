@@ -12,6 +12,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -33,13 +34,13 @@ type DeviceService interface {
 	LeaveMeeting(meetingID string)
 }
 
-// MeetingAdmin is implemented by admin.MeetingService.
+// MeetingAdmin is implemented by desk.MeetingService.
 type MeetingAdmin interface {
-	MeetingEditorView(meetingID string) admin.MeetingEditorView
-	PreviewCopy(meetingID string) (summary admin.CopySummary, ok bool)
-	CopyMeeting(meetingID string, f admin.MeetingForm, options admin.CopyOptions) (id string, err error)
-	CreateMeeting(admin.MeetingForm) (id string, err error)
-	ScheduleConflicts(meetingID, chairsFromID string, f admin.MeetingForm) []admin.ScheduleConflict
+	MeetingEditorView(meetingID string) desk.MeetingEditorView
+	PreviewCopy(meetingID string) (summary desk.CopySummary, ok bool)
+	CopyMeeting(meetingID string, f desk.MeetingForm, options desk.CopyOptions) (id string, err error)
+	CreateMeeting(desk.MeetingForm) (id string, err error)
+	ScheduleConflicts(meetingID, chairsFromID string, f desk.MeetingForm) []desk.ScheduleConflict
 }
 
 // RoomAdmin is implemented by admin.RoomService.

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -18,7 +19,7 @@ import (
 
 // proposedOrganizers returns a new meeting of the office's usual body, so that its votes are that body's unless the secretary
 // says otherwise. A unit's administrator gets no proposal, because they cannot call that body.
-func proposedOrganizers(v admin.OrgView) admin.MeetingForm {
+func proposedOrganizers(v admin.OrgView) desk.MeetingForm {
 	body := v.Room.Org.IssuingBody("")
 	if active := slices.DeleteFunc(v.Room.Org.SortedBodies(), func(b org.Body) bool { return b.Dissolved }); len(active) == 1 {
 		body = active[0]
@@ -26,15 +27,15 @@ func proposedOrganizers(v admin.OrgView) admin.MeetingForm {
 
 	isUnitAdministrator := !v.Room.People[v.Me.Person].IsSecretary() && v.Room.Org.AdministersAny(v.Me.Person)
 	if body.Dissolved || body.IsCouncil || isUnitAdministrator {
-		return admin.MeetingForm{}
+		return desk.MeetingForm{}
 	}
-	return admin.MeetingForm{Body: body.ID, HostUnit: body.Unit}
+	return desk.MeetingForm{Body: body.ID, HostUnit: body.Unit}
 }
 
 // addOrganizerFields creates the drop-downs for the body and the host unit. Once a meeting has a host unit, it can only be
 // replaced, so its empty option is offered only if mayClear is set or the value is empty.
 // In a unit's draft, only the units that the user administers and their bodies are offered, and a unit is required.
-func (x *meetingFields) addOrganizerFields(v admin.OrgView, m admin.MeetingForm, mayClear, isUnitDraft bool) {
+func (x *meetingFields) addOrganizerFields(v admin.OrgView, m desk.MeetingForm, mayClear, isUnitDraft bool) {
 	structure := v.Room.Org
 	isLimited := isUnitDraft && !v.Room.People[v.Me.Person].IsSecretary() && structure.AdministersAny(v.Me.Person)
 	isForeign := func(unit org.UnitID) bool { return isLimited && !structure.Administers(v.Me.Person, unit) }

@@ -3,7 +3,7 @@ package meetingform
 import (
 	"testing"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
@@ -12,7 +12,7 @@ import (
 
 func TestChoosingABodyProposesItsUnit(t *testing.T) {
 	open := func(b harness) *meetingFields {
-		x := newMeetingFields(b.UI.forms, "new", admin.MeetingForm{})
+		x := newMeetingFields(b.UI.forms, "new", desk.MeetingForm{})
 		x.form.Open("", i18n.T("desk.create"), x.objects()...)
 		return x
 	}
@@ -34,17 +34,17 @@ func TestChoosingABodyProposesItsUnit(t *testing.T) {
 
 func TestOnlyTheUserRemovesTheBody(t *testing.T) {
 	suite.RunWithFake(t, desktest.FakeWithUnits(), desktest.WideWindowSize, func(b harness) {
-		base := admin.MeetingForm{Title: "Hội ý", Body: "committee"}
+		base := desk.MeetingForm{Title: "Hội ý", Body: "committee"}
 		x := newMeetingFields(b.UI.forms, "m", base)
 		x.form.Open("", i18n.T("common.done"), x.objects()...)
 
-		unlisted := admin.MeetingForm{Title: "Hội ý", Body: "created meanwhile"}
+		unlisted := desk.MeetingForm{Title: "Hội ý", Body: "created meanwhile"}
 		x.applyRemoteChanges(base, unlisted)
 		if got := x.readValidValues(unlisted).Body; got != unlisted.Body {
 			t.Errorf("after a colleague's change, the body is %q", got)
 		}
 
-		x.applyRemoteChanges(admin.MeetingForm{}, base)
+		x.applyRemoteChanges(desk.MeetingForm{}, base)
 		b.OpenDropDown(i18n.T("bodies.title"))
 		b.PickOption(i18n.T("bodies.none_meets"))
 		if got := x.readValidValues(base).Body; got != "" {
@@ -74,16 +74,16 @@ func TestChoosingACouncilProposesItsKindAndFormOfAddress(t *testing.T) {
 	f.Units.Room.Org.Bodies = map[org.BodyID]org.Body{"council": {ID: "council", Name: "Hội đồng nhân dân xã", IsCouncil: true},
 		"committee": {ID: "committee", Name: "Ủy ban nhân dân xã"}}
 	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
-		x := newMeetingFields(b.UI.forms, "new", admin.MeetingForm{})
+		x := newMeetingFields(b.UI.forms, "new", desk.MeetingForm{})
 		x.form.Open("", i18n.T("desk.create"), x.objects()...)
 		b.OpenDropDown(i18n.T("bodies.title"))
 		b.PickOption("Hội đồng nhân dân xã")
-		if m := x.readValidValues(admin.MeetingForm{}); m.Kind != councilSessionKind || m.FormOfAddress != meeting.Deputy {
+		if m := x.readValidValues(desk.MeetingForm{}); m.Kind != councilSessionKind || m.FormOfAddress != meeting.Deputy {
 			t.Errorf("%+v", m)
 		}
 		b.OpenDropDown(i18n.T("bodies.title"))
 		b.PickOption("Ủy ban nhân dân xã")
-		if m := x.readValidValues(admin.MeetingForm{}); m.Kind != "" || m.FormOfAddress == meeting.Deputy {
+		if m := x.readValidValues(desk.MeetingForm{}); m.Kind != "" || m.FormOfAddress == meeting.Deputy {
 			t.Errorf("after correcting the body: %+v", m)
 		}
 	})
@@ -93,7 +93,7 @@ func TestUnitAdministratorChoosesOnlyAmongOwnUnits(t *testing.T) {
 	f := desktest.FakeWithUnits()
 	f.Units.Me.Person = "hanh"
 	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
-		x := newMeetingFields(b.UI.forms, "new", admin.MeetingForm{})
+		x := newMeetingFields(b.UI.forms, "new", desk.MeetingForm{})
 		x.form.Open("", i18n.T("desk.create"), x.objects()...)
 		if x.body.HasChoice() || x.hostUnit.Selected() != "economy" {
 			t.Errorf("bodies are offered: %v; the host is %q", x.body.HasChoice(), x.hostUnit.Selected())

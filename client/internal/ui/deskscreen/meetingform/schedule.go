@@ -8,7 +8,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -62,7 +62,7 @@ func (d *DetailsForms) Menu(onChanged func()) (out []widget.MenuItem) {
 const maxConflictBanners = 3
 
 // conflictBanners returns a warning for each of the first few conflicts.
-func conflictBanners(conflicts []admin.ScheduleConflict) (out []fyne.CanvasObject) {
+func conflictBanners(conflicts []desk.ScheduleConflict) (out []fyne.CanvasObject) {
 	for _, c := range conflicts[:min(len(conflicts), maxConflictBanners)] {
 		var lines []string
 		if c.SamePlace {
@@ -82,11 +82,11 @@ func conflictBanners(conflicts []admin.ScheduleConflict) (out []fyne.CanvasObjec
 }
 
 // watchConflicts shows the conflicts of the time and place in the form while the user types. The IDs are those of
-// admin.MeetingService.ScheduleConflicts. Call the returned function when the models change.
+// desk.MeetingService.ScheduleConflicts. Call the returned function when the models change.
 func (x *meetingFields) watchConflicts(mf *Forms, meetingID, chairsFromID string) (update func()) {
 	update = func() {
 		starts, ends, _, _ := parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value())
-		conflicts := mf.services.MeetingAdmin.ScheduleConflicts(meetingID, chairsFromID, admin.MeetingForm{Place: x.place.Value(), Starts: starts, Ends: ends})
+		conflicts := mf.services.MeetingAdmin.ScheduleConflicts(meetingID, chairsFromID, desk.MeetingForm{Place: x.place.Value(), Starts: starts, Ends: ends})
 		if x.conflicts.RebuildIfChanged(conflicts, func() fyne.CanvasObject {
 			if len(conflicts) == 0 {
 				return nil
@@ -163,7 +163,7 @@ func (d *DetailsForms) OpenRescheduleForm(onRescheduled func()) {
 }
 
 // keepDuration moves the end of a one-day meeting with its start, until the user edits the end.
-func (x *meetingFields) keepDuration(old admin.MeetingForm) {
+func (x *meetingFields) keepDuration(old desk.MeetingForm) {
 	proposed := form.FormatTimeOfDay(old.Ends)
 	previous := x.startTime.Field.OnChanged
 	x.startTime.Field.OnChanged = func(text string) {

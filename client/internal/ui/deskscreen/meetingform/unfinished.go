@@ -6,8 +6,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -55,7 +55,7 @@ func (p *unfinishedItemsPanel) refresh() {
 	}
 }
 
-func (p *unfinishedItemsPanel) build(items []admin.UnfinishedItem) fyne.CanvasObject {
+func (p *unfinishedItemsPanel) build(items []desk.UnfinishedItem) fyne.CanvasObject {
 	if len(items) == 0 {
 		return nil
 	}
@@ -73,7 +73,7 @@ func (p *unfinishedItemsPanel) build(items []admin.UnfinishedItem) fyne.CanvasOb
 	return widget.NewPanel(widget.Column(6, objects...))
 }
 
-func unfinishedItemLabel(i admin.UnfinishedItem) string {
+func unfinishedItemLabel(i desk.UnfinishedItem) string {
 	label := i18n.T("next.unfinished", i.Title)
 	if i.DocumentCount > 0 {
 		label = i18n.JoinWithDots(label, i18n.N("agenda.documents", i.DocumentCount))
@@ -81,10 +81,10 @@ func unfinishedItemLabel(i admin.UnfinishedItem) string {
 	return label
 }
 
-// createMeeting creates the meeting with the ticked items. Its results are those of admin.MeetingService.CopyMeeting.
-func (p *unfinishedItemsPanel) createMeeting(m admin.MeetingForm) (id string, err error) {
+// createMeeting creates the meeting with the ticked items. Its results are those of desk.MeetingService.CopyMeeting.
+func (p *unfinishedItemsPanel) createMeeting(m desk.MeetingForm) (id string, err error) {
 	if len(p.chosen) > 0 {
-		return p.forms.services.MeetingAdmin.CopyMeeting(p.source.ID, m, admin.CopyOptions{Unfinished: p.chosen, ItemsOnly: true})
+		return p.forms.services.MeetingAdmin.CopyMeeting(p.source.ID, m, desk.CopyOptions{Unfinished: p.chosen, ItemsOnly: true})
 	}
 	if id, err = p.forms.services.MeetingAdmin.CreateMeeting(m); err != nil {
 		return "", err

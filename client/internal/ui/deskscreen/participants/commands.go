@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
@@ -28,7 +28,7 @@ func (pp *Pages) saveParticipant(want meeting.Participant) error {
 // becomes the Chairman if the meeting has none, and then also its chair if it has none.
 func (pp *Pages) withPreset(ids []string, preset rolePreset) (out []meeting.Participant) {
 	_, hasChairman := pp.findCommitteeChairman()
-	hasChair := slices.ContainsFunc(pp.meeting.View.People, func(p admin.ParticipantRow) bool { return p.HasRole(meeting.Chair) })
+	hasChair := slices.ContainsFunc(pp.meeting.View.People, func(p desk.ParticipantRow) bool { return p.HasRole(meeting.Chair) })
 	for _, person := range pp.meeting.View.NonParticipants {
 		if !slices.Contains(ids, string(person.ID)) {
 			continue
@@ -79,11 +79,11 @@ func (pp *Pages) addParticipants(people []meeting.Participant) {
 
 // setRoles gives participants the roles of a preset, as one undo step. In a selection of several people, it skips
 // secretaries and shared displays, so that "select all" cannot lock the user out of the meeting.
-func (pp *Pages) setRoles(people []admin.ParticipantRow, preset rolePreset) {
+func (pp *Pages) setRoles(people []desk.ParticipantRow, preset rolePreset) {
 	if len(people) > 1 {
-		people = slices.DeleteFunc(people, func(p admin.ParticipantRow) bool { return p.HasRole(meeting.Secretary) || p.HasRole(meeting.Projector) })
+		people = slices.DeleteFunc(people, func(p desk.ParticipantRow) bool { return p.HasRole(meeting.Secretary) || p.HasRole(meeting.Projector) })
 	}
-	pp.meeting.ShowCommandResult(meetingedit.DoEach(pp.meeting, people, "desk.did_roles", func(p admin.ParticipantRow) error {
+	pp.meeting.ShowCommandResult(meetingedit.DoEach(pp.meeting, people, "desk.did_roles", func(p desk.ParticipantRow) error {
 		next := preset.applyTo(p.Participant)
 		if next.HasRole(meeting.Secretary) && pp.meeting.View.Form.Body != "" { // a body's member who takes the minutes still votes
 			next.Member, next.Chairman = p.Member, p.Chairman
@@ -93,7 +93,7 @@ func (pp *Pages) setRoles(people []admin.ParticipantRow, preset rolePreset) {
 }
 
 // newEditTracker returns the tracker that saves changes to a participant and records their undo step.
-func (pp *Pages) newEditTracker(p admin.ParticipantRow) *meetingedit.FormEditTracker[meeting.Participant] {
+func (pp *Pages) newEditTracker(p desk.ParticipantRow) *meetingedit.FormEditTracker[meeting.Participant] {
 	return &meetingedit.FormEditTracker[meeting.Participant]{Session: pp.meeting, BaseValue: p.Participant, Merge: mergeParticipant, Equal: sameParticipant,
 		Current: func() (meeting.Participant, bool) {
 			now, ok := pp.meeting.Participant(p.Person)
@@ -105,7 +105,7 @@ func (pp *Pages) newEditTracker(p admin.ParticipantRow) *meetingedit.FormEditTra
 
 // removeParticipant removes a person from the meeting. Undo adds the person again and also restores the person's access
 // to individual agenda items.
-func (pp *Pages) removeParticipant(p admin.ParticipantRow) error {
+func (pp *Pages) removeParticipant(p desk.ParticipantRow) error {
 	var named []agenda.ItemRow
 	for _, i := range pp.meeting.View.Items {
 		if slices.Contains(i.Audience, p.Person) {

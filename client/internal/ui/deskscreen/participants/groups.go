@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -45,7 +46,7 @@ func (pp *Pages) confirmDeleteGroup(g admin.Group) {
 }
 
 // openSaveGroupForm asks for a name and saves the people with their roles as a group.
-func (pp *Pages) openSaveGroupForm(people []admin.ParticipantRow) {
+func (pp *Pages) openSaveGroupForm(people []desk.ParticipantRow) {
 	f := form.New(pp.host, "group", pp.meeting.ID)
 	name := f.AddInput(i18n.T("groups.name"), i18n.T("groups.name_hint"), "", true, roster.MaxName)
 	var names []string

@@ -3,7 +3,7 @@ package participants
 import (
 	"slices"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -18,7 +18,7 @@ func (pp *Pages) HandoverStep() pane.Step {
 		return pane.Step{Label: i18n.T("desk.step_accept"), Missing: i18n.T("desk.unit_draft"),
 			Run: func() { m.ShowCommandResult(m.Submit(meeting.TakeOver{})) }}
 	}
-	at := slices.IndexFunc(m.View.People, func(p admin.ParticipantRow) bool { return p.HasRole(meeting.Secretary) && isRoomSecretary(p.Person) })
+	at := slices.IndexFunc(m.View.People, func(p desk.ParticipantRow) bool { return p.HasRole(meeting.Secretary) && isRoomSecretary(p.Person) })
 	if at >= 0 {
 		return pane.Step{Missing: i18n.T("desk.awaits_office", m.View.People[at].Name)}
 	}

@@ -4,7 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -108,7 +108,7 @@ func (l *listTab) rows() []table.Row {
 	return rows
 }
 
-func (pp *Pages) participantDetails(p admin.ParticipantRow) string {
+func (pp *Pages) participantDetails(p desk.ParticipantRow) string {
 	out := p.FullPosition()
 	if principal, ok := pp.meeting.Participant(p.StandInFor); ok {
 		out = i18n.Join("\n", out, i18n.T("role.stand_in_for", p.Name, principal.Name))
@@ -120,7 +120,7 @@ func (pp *Pages) participantDetails(p admin.ParticipantRow) string {
 }
 
 // participants returns the participants of the given table rows.
-func (pp *Pages) participants(ids []string) (out []admin.ParticipantRow) {
+func (pp *Pages) participants(ids []string) (out []desk.ParticipantRow) {
 	for _, id := range ids {
 		if p, ok := pp.meeting.Participant(meeting.PersonID(id)); ok {
 			out = append(out, p)

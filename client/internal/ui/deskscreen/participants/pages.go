@@ -25,7 +25,7 @@ type AgendaService interface {
 	AnswerInvitation(meetingID string, reply meeting.GiveRSVP) error
 }
 
-// MeetingAdmin is implemented by admin.MeetingService.
+// MeetingAdmin is implemented by desk.MeetingService.
 type MeetingAdmin interface {
 	AddStandIn(meetingID string, principal meeting.PersonID, account roster.Person) error
 }

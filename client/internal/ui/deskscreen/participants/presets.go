@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/shared/domain/meeting"
@@ -73,10 +73,10 @@ func rolesText(p meeting.Participant) string {
 }
 
 // findCommitteeChairman returns the participant who is the Chairman of the committee.
-func (pp *Pages) findCommitteeChairman() (admin.ParticipantRow, bool) {
-	at := slices.IndexFunc(pp.meeting.View.People, func(p admin.ParticipantRow) bool { return p.Chairman })
+func (pp *Pages) findCommitteeChairman() (desk.ParticipantRow, bool) {
+	at := slices.IndexFunc(pp.meeting.View.People, func(p desk.ParticipantRow) bool { return p.Chairman })
 	if at < 0 {
-		return admin.ParticipantRow{}, false
+		return desk.ParticipantRow{}, false
 	}
 	return pp.meeting.View.People[at], true
 }

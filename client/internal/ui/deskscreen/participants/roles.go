@@ -7,7 +7,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/kit/form"
@@ -55,7 +55,7 @@ type participantFields struct {
 
 // editParticipant opens the autosaving form for a participant's roles. The form has a button that removes the
 // participant from the meeting.
-func (pp *Pages) editParticipant(p admin.ParticipantRow) {
+func (pp *Pages) editParticipant(p desk.ParticipantRow) {
 	h := pp.host
 	x := &participantFields{form: form.New(h, "part", pp.meeting.ID, string(p.Person)), roles: form.NewOptionGroup(true, roleLabels()), isMemberOption: form.NewOptionGroup(true, []string{i18n.T("desk.is_member"), i18n.T("desk.is_chairman")}), standIn: pp.newStandInDropDown(p)}
 	x.editTracker = pp.newEditTracker(p)
@@ -85,7 +85,7 @@ func (pp *Pages) editParticipant(p admin.ParticipantRow) {
 
 // buildUpdateFromRosterPanel offers to update a participant's name and position from the room's roster. A meeting
 // stores a copy of these details, and the copy changes only when the user asks for this update.
-func (pp *Pages) buildUpdateFromRosterPanel(f *form.Form, p admin.ParticipantRow) []fyne.CanvasObject {
+func (pp *Pages) buildUpdateFromRosterPanel(f *form.Form, p desk.ParticipantRow) []fyne.CanvasObject {
 	now, ok := pp.services.RoomAdmin.People().Person(p.Person)
 	if !ok || now.Name == p.Name && now.Position == p.Position && now.Unit == p.Unit {
 		return nil
@@ -139,7 +139,7 @@ func (x *participantFields) applyRemoteChanges() {
 }
 
 // newStandInDropDown offers the people whom a participant can represent: invitees who may send a stand-in.
-func (pp *Pages) newStandInDropDown(standIn admin.ParticipantRow) *deskui.PersonDropDown {
+func (pp *Pages) newStandInDropDown(standIn desk.ParticipantRow) *deskui.PersonDropDown {
 	var people []device.PersonRow
 	for _, p := range pp.meeting.View.People {
 		if p.ExpectsRSVP() && !p.MustAttendInPerson && p.Person != standIn.Person {

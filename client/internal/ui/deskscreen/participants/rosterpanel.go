@@ -7,7 +7,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -64,7 +64,7 @@ func (r *rosterPanel) buildAddControls() fyne.CanvasObject {
 func (r *rosterPanel) refreshChairmanOffer() bool {
 	var first device.PersonRow
 	v, selected := r.meeting.View, r.table.Selection()
-	leads := func(p admin.ParticipantRow) bool { return p.Chairman || p.HasRole(meeting.Chair) }
+	leads := func(p desk.ParticipantRow) bool { return p.Chairman || p.HasRole(meeting.Chair) }
 	at := slices.IndexFunc(v.NonParticipants, func(p device.PersonRow) bool { return slices.Contains(selected, string(p.ID)) })
 	if at >= 0 && !slices.ContainsFunc(v.People, leads) && len(r.services.RoomAdmin.People().Org.Bodies) == 0 {
 		first = v.NonParticipants[at]

@@ -10,7 +10,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/kit/form"
@@ -84,7 +84,7 @@ func (pp *Pages) BuildReplySummary() []fyne.CanvasObject {
 }
 
 // replyDetailsText returns a person's position and unit and the details of their reply.
-func replyDetailsText(row admin.InviteeResponseRow) string {
+func replyDetailsText(row desk.InviteeResponseRow) string {
 	a, said := row.Answer, ""
 	if a.Reply == meeting.SendsSubstitute {
 		said = i18n.T("rsvp.said_stand_in", i18n.Join(", ", a.Name, a.Position))
@@ -100,7 +100,7 @@ func replyDetailsText(row admin.InviteeResponseRow) string {
 
 // peopleWithoutReplyText lists the people who have not replied, one per line, so that they can be contacted by other
 // means.
-func peopleWithoutReplyText(v admin.InvitationResponsesView) string {
+func peopleWithoutReplyText(v desk.InvitationResponsesView) string {
 	var b strings.Builder
 	for _, row := range v.Rows {
 		if row.Answer.Reply == "" {
@@ -110,11 +110,11 @@ func peopleWithoutReplyText(v admin.InvitationResponsesView) string {
 	return b.String()
 }
 
-func (pp *Pages) findReplyOfPerson(id meeting.PersonID) (admin.InviteeResponseRow, bool) {
+func (pp *Pages) findReplyOfPerson(id meeting.PersonID) (desk.InviteeResponseRow, bool) {
 	rows := pp.meeting.View.InvitationResponses.Rows
-	at := slices.IndexFunc(rows, func(r admin.InviteeResponseRow) bool { return r.ID == id })
+	at := slices.IndexFunc(rows, func(r desk.InviteeResponseRow) bool { return r.ID == id })
 	if at < 0 {
-		return admin.InviteeResponseRow{}, false
+		return desk.InviteeResponseRow{}, false
 	}
 	return rows[at], true
 }
@@ -156,7 +156,7 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 }
 
 // recordComing records that a person will attend. It asks first if they have a stand-in, whom this reply releases.
-func (pp *Pages) recordComing(row admin.InviteeResponseRow) {
+func (pp *Pages) recordComing(row desk.InviteeResponseRow) {
 	record := func() { _ = pp.recordReplyForPerson(row, meeting.GiveRSVP{Reply: meeting.Coming}) } // it shows the error
 	if row.StandInName == "" {
 		record()
@@ -168,7 +168,7 @@ func (pp *Pages) recordComing(row admin.InviteeResponseRow) {
 
 // recordReplyForPerson records a reply on behalf of a person. Undo restores their earlier reply, if any. It is not offered
 // for a person with a stand-in, because it could not add the stand-in to the meeting again.
-func (pp *Pages) recordReplyForPerson(row admin.InviteeResponseRow, reply meeting.GiveRSVP) error {
+func (pp *Pages) recordReplyForPerson(row desk.InviteeResponseRow, reply meeting.GiveRSVP) error {
 	reply.Person = row.ID
 	err := pp.services.Agenda.AnswerInvitation(pp.meeting.ID, reply)
 	if err == nil && row.Answer.Reply != "" && !row.IsImplied && row.StandInName == "" {
@@ -183,7 +183,7 @@ func (pp *Pages) recordReplyForPerson(row admin.InviteeResponseRow, reply meetin
 }
 
 // openReplyForm asks for the details of a reply that is recorded on behalf of a person.
-func (pp *Pages) openReplyForm(row admin.InviteeResponseRow, r meeting.RSVPReply) {
+func (pp *Pages) openReplyForm(row desk.InviteeResponseRow, r meeting.RSVPReply) {
 	f := form.New(pp.host, "answer", pp.meeting.ID, string(row.ID), string(r))
 	var name, position *form.Input
 	objects := []fyne.CanvasObject{widget.NewText(row.Name, widget.StyleHeading)}
@@ -212,7 +212,7 @@ func (pp *Pages) openReplyForm(row admin.InviteeResponseRow, r meeting.RSVPReply
 
 // openStandInForm creates an account for a stand-in from a name and a position, adds it to the meeting and shows its
 // PIN once. A stand-in who already has an account, for example from before a rescheduling, keeps it and its PIN.
-func (pp *Pages) openStandInForm(row admin.InviteeResponseRow) {
+func (pp *Pages) openStandInForm(row desk.InviteeResponseRow) {
 	h := pp.host
 	f := form.New(h, "stand-in", pp.meeting.ID, string(row.ID))
 	name := f.AddInput(i18n.T("rsvp.stand_in_name"), "", row.Answer.Name, true, roster.MaxName)

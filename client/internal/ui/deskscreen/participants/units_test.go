@@ -3,7 +3,7 @@ package participants
 import (
 	"testing"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
@@ -13,7 +13,7 @@ import (
 func fakeWithInvitedUnit() *desktest.Fake {
 	f := desktest.FakeWithUnits()
 	f.View.InvitedUnits = map[org.UnitID]meeting.UnitInvitation{"economy": {Name: "Phòng Kinh tế"}}
-	f.View.UnitRows = []admin.InvitedUnitRow{{ID: "economy", Name: "Phòng Kinh tế"}}
+	f.View.UnitRows = []desk.InvitedUnitRow{{ID: "economy", Name: "Phòng Kinh tế"}}
 	return f
 }
 

@@ -11,6 +11,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -54,7 +55,7 @@ func deviceProblems(serverVersion string, d protocol.DeviceState) (out []string)
 // Service is implemented by admin.RoomService.
 type Service interface {
 	People() admin.PeopleView
-	AddSignatureTrust(file admin.File, done func(protocol.SignatureTrust, error))
+	AddSignatureTrust(file desk.File, done func(protocol.SignatureTrust, error))
 }
 
 // CountDevices counts the devices that are connected, that are signed in, and that have a problem.

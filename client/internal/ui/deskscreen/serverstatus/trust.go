@@ -10,7 +10,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -39,7 +39,7 @@ type trustPage struct {
 }
 
 // Trust returns the table of trusted certificates and revocation lists. pickFiles lets the user choose more.
-func Trust(h *pane.Host, service Service, pickFiles func(onChosen func([]admin.File))) *section.View {
+func Trust(h *pane.Host, service Service, pickFiles func(onChosen func([]desk.File))) *section.View {
 	p := &trustPage{host: h, service: service}
 	p.trust.Load(h, protocol.GetSignatureTrust.At(), nil)
 	view := section.NewTable(func() any { return []any{p.trust.Revision, p.changeNumber, p.isSaving} }, p.list, p.openEntry)
@@ -144,17 +144,17 @@ func (p *trustPage) openEntry(id string) {
 
 // addFiles uploads files one after the other, and stops at the first error. Revocation lists go last, because the server
 // needs the certificate of their issuer.
-func (p *trustPage) addFiles(files []admin.File) {
+func (p *trustPage) addFiles(files []desk.File) {
 	if len(files) == 0 {
 		return
 	}
-	at := max(0, slices.IndexFunc(files, func(f admin.File) bool { return !strings.HasSuffix(strings.ToLower(f.Name), ".crl") }))
+	at := max(0, slices.IndexFunc(files, func(f desk.File) bool { return !strings.HasSuffix(strings.ToLower(f.Name), ".crl") }))
 	p.service.AddSignatureTrust(files[at], p.beginChange(files[at].Name, slices.Concat(files[:at], files[at+1:])))
 }
 
 // beginChange shows that a change is being saved, and returns the callback for its result. After a success, the callback
 // uploads the remaining files.
-func (p *trustPage) beginChange(fileName string, remaining []admin.File) func(protocol.SignatureTrust, error) {
+func (p *trustPage) beginChange(fileName string, remaining []desk.File) func(protocol.SignatureTrust, error) {
 	h := p.host
 	p.isSaving = true
 	h.Refresh()

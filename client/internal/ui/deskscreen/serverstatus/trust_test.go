@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/uitest"
@@ -38,8 +38,8 @@ func showTrustedCertificate(b harness) {
 func TestAddTrustFiles(t *testing.T) {
 	r := fakeWithHealthyServer()
 	suite.RunWithFake(t, r, desktest.PortraitWindowSize, func(b harness) {
-		pick := func(onChosen func([]admin.File)) {
-			onChosen([]admin.File{{Name: "old.CRL"}, {Name: "ca.cer"}, {Name: "other.crl"}})
+		pick := func(onChosen func([]desk.File)) {
+			onChosen([]desk.File{{Name: "old.CRL"}, {Name: "ca.cer"}, {Name: "other.crl"}})
 		}
 		Trust(b.Host, r, pick).Push(b.Host, "")
 		if !b.ShowsText(i18n.T("trust.no_certificates")) {

@@ -10,7 +10,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -22,20 +22,20 @@ import (
 
 // Service is implemented by admin.RoomService.
 type Service interface {
-	SaveTemplate(kind string, file admin.File, done func(error))
+	SaveTemplate(kind string, file desk.File, done func(error))
 }
 
 type screen struct {
 	host     *pane.Host
 	service  Service
-	pickFile func(onChosen func([]admin.File))
+	pickFile func(onChosen func([]desk.File))
 	all      pane.Remote[protocol.ReportTemplates]
 	// problem stays in the open panel, because the user needs it while correcting the file in Word.
 	problem string
 }
 
 // New creates the section and requests its data. pickFile lets the user choose a Word file.
-func New(h *pane.Host, service Service, pickFile func(onChosen func([]admin.File))) *section.View {
+func New(h *pane.Host, service Service, pickFile func(onChosen func([]desk.File))) *section.View {
 	s := &screen{host: h, service: service, pickFile: pickFile}
 	s.all.Load(h, protocol.ListTemplates.At(), nil)
 	return section.NewRemoteTable(&s.all, s.list, s.open)
@@ -80,7 +80,7 @@ func (s *screen) build(kind string) fyne.CanvasObject {
 		actions.Add(section.Button("reports.own_drop", icons.Trash2, func() { s.confirmDeletion(t) }))
 	}
 	choose := widget.NewButton(i18n.T(chooseKey), widget.ButtonFilled, func() {
-		s.pickFile(func(files []admin.File) {
+		s.pickFile(func(files []desk.File) {
 			if len(files) > 0 {
 				s.service.SaveTemplate(kind, files[0], s.host.Lifecycle.MainThreadCallback(s.showResult))
 			}

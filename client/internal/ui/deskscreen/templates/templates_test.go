@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -17,7 +17,7 @@ type office struct {
 	err error
 }
 
-func (o *office) SaveTemplate(kind string, file admin.File, done func(error)) {
+func (o *office) SaveTemplate(kind string, file desk.File, done func(error)) {
 	if o.err == nil {
 		o.Templates.Templates = append(o.Templates.Templates, protocol.ReportTemplate{ReportKind: kind, Name: file.Name})
 	}
@@ -28,7 +28,7 @@ var suite = desktest.Suite[*office](func(f *desktest.Fake) (*office, *pane.Host)
 
 func openNotice(b desktest.Harness[*office]) {
 	b.Host.Save = b.Fake.Save
-	New(b.Host, b.UI, func(chosen func([]admin.File)) { chosen([]admin.File{{Name: "Mẫu 2027.docx"}}) }).Push(b.Host, "")
+	New(b.Host, b.UI, func(chosen func([]desk.File)) { chosen([]desk.File{{Name: "Mẫu 2027.docx"}}) }).Push(b.Host, "")
 	b.PressCell(i18n.T("reports.kind.notice"), 0)
 }
 

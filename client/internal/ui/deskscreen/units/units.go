@@ -12,6 +12,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/form"
@@ -31,7 +32,7 @@ type Service interface {
 	ChangeOrg(c org.Change, done func(error))
 	SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error))
 	CreatePerson(request protocol.CreatePersonRequest, done func(error)) meeting.PersonID
-	PreviewImport(file admin.File, done func(protocol.ImportPreview, error))
+	PreviewImport(file desk.File, done func(protocol.ImportPreview, error))
 	ApplyImport(preview protocol.ImportPreview, done func(error))
 	UnitMeetings(unit org.UnitID, role protocol.UnitRole, done func([]admin.UnitMeeting, error))
 }
@@ -39,7 +40,7 @@ type Service interface {
 // Links connects the pages to other screens.
 type Links struct {
 	// PickWorkbook lets the user choose an XLSX file.
-	PickWorkbook func(onChosen func([]admin.File))
+	PickWorkbook func(onChosen func([]desk.File))
 	// AddPeople adds people to the roster and shows their new PINs.
 	AddPeople func([]protocol.CreatePersonRequest)
 	// OpenMeeting opens a meeting of which the user is a secretary.

@@ -8,7 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -27,7 +27,7 @@ var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
 	host := desktest.NewHost(f)
 	host.Save = func(name string, _ []byte, _ func(error)) { f.RecordedCalls = append(f.RecordedCalls, "save "+name) }
 	return New(host, f, Links{
-		PickWorkbook: func(onChosen func([]admin.File)) { onChosen([]admin.File{{}}) },
+		PickWorkbook: func(onChosen func([]desk.File)) { onChosen([]desk.File{{}}) },
 		AddPeople: func(p []protocol.CreatePersonRequest) {
 			f.RecordedCalls = append(f.RecordedCalls, fmt.Sprint("add ", len(p)))
 		},

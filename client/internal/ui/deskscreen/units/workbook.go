@@ -8,6 +8,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
@@ -21,7 +22,7 @@ func (p *page) exportWorkbook() {
 }
 
 func (p *page) importWorkbook() {
-	p.links.PickWorkbook(func(files []admin.File) {
+	p.links.PickWorkbook(func(files []desk.File) {
 		if len(files) > 0 {
 			p.service.PreviewImport(files[0], func(preview protocol.ImportPreview, err error) {
 				p.onResult(func() { p.openPreview(preview) })(err)

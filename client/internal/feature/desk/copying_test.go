@@ -1,6 +1,6 @@
 //go:build !js
 
-package admin
+package desk
 
 import (
 	"reflect"
