@@ -53,7 +53,7 @@ linters:
             - "**/shared/domain/poll/*.go"
             - "**/shared/domain/workday/*.go"
             - "**/shared/protocol/*.go"
-            - "**/shared/replica/*.go"
+            - "**/client/replica/*.go"
             - "**/shared/domain/roster/*.go"
             - "**/shared/domain/org/*.go"
             - "**/shared/domain/security/*.go"
@@ -101,17 +101,17 @@ linters:
         no-screen:
           files:
             - "**/client/internal/core/device/**/*.go"
-            - "**/client/internal/feature/agenda/**/*.go"
+            - "**/client/internal/feature/meeting/agenda/**/*.go"
             - "**/client/internal/feature/reader/*.go"
-            - "**/client/internal/feature/annotations/*.go"
-            - "**/client/internal/feature/votes/*.go"
-            - "**/client/internal/feature/chair/*.go"
-            - "**/client/internal/feature/rollcall/*.go"
-            - "**/client/internal/feature/minutes/*.go"
-            - "**/client/internal/feature/conclusions/*.go"
-            - "**/client/internal/feature/requests/*.go"
-            - "**/client/internal/feature/signing/*.go"
-            - "**/client/internal/feature/speakers/*.go"
+            - "**/client/internal/feature/reader/annotations/*.go"
+            - "**/client/internal/feature/sitting/votes/*.go"
+            - "**/client/internal/feature/sitting/chair/*.go"
+            - "**/client/internal/feature/sitting/rollcall/*.go"
+            - "**/client/internal/feature/sitting/minutes/*.go"
+            - "**/client/internal/feature/sitting/conclusions/*.go"
+            - "**/client/internal/feature/sitting/requests/*.go"
+            - "**/client/internal/feature/official/signing/*.go"
+            - "**/client/internal/feature/sitting/speakers/*.go"
             - "**/client/internal/feature/admin/*.go"
             - "**/client/internal/controller/*.go"
             - "**/client/internal/core/session/*.go"
@@ -235,7 +235,7 @@ linters:
       - path: (^|/)storetest/
         linters: [gocyclo]
       # A test fake: its methods only mirror the feature services, and the names of its samples describe them.
-      - path: ui/screentest/
+      - path: ui/uitest/screentest/
         linters: [revive]
         text: should have comment
       # The ban on reading the clock applies only to domain packages.

@@ -101,8 +101,8 @@ func isUnderAny(path string, folders ...string) bool {
 }
 
 var domainPackages = []string{
-	"shared/domain/meeting", "shared/domain/attendance", "shared/domain/floor", "shared/domain/seating", "shared/domain/secretariat", "shared/domain/official", "shared/domain/search", "shared/domain/ink", "shared/domain/reanchor", "shared/domain/notes", "shared/domain/poll", "shared/protocol", "shared/replica", "shared/domain/roster", "shared/domain/org", "shared/domain/task", "shared/text", "shared/datefmt", "shared/domain/workday", "shared/domain/security",
-	"client/internal/reflow",
+	"shared/domain/meeting", "shared/domain/attendance", "shared/domain/floor", "shared/domain/seating", "shared/domain/secretariat", "shared/domain/official", "shared/domain/search", "shared/domain/ink", "shared/domain/reanchor", "shared/domain/notes", "shared/domain/poll", "shared/protocol", "client/replica", "shared/domain/roster", "shared/domain/org", "shared/domain/task", "shared/text", "shared/datefmt", "shared/domain/workday", "shared/domain/security",
+	"client/internal/feature/reader/reflow",
 }
 
 // pureStdlib lists the standard packages that the domain may import: those that only compute, without I/O or
@@ -254,29 +254,29 @@ func TestClientServerAndSharedAreIndependent(t *testing.T) {
 // featureImports maps each of the client's feature packages to the others that it may import. Add a new feature as a
 // new package here.
 var featureImports = map[string][]string{
-	"client/internal/core/device":          nil,
-	"client/internal/feature/agenda":       {"client/internal/core/device"},
-	"client/internal/feature/reader":       {"client/internal/core/device", "client/internal/feature/agenda"},
-	"client/internal/feature/annotations":  {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/reader"},
-	"client/internal/feature/votes":        {"client/internal/core/device", "client/internal/feature/agenda"},
-	"client/internal/feature/drafts":       {"client/internal/core/device"},
-	"client/internal/feature/exports":      {"client/internal/core/device"},
-	"client/internal/feature/signing":      {"client/internal/core/device"},
-	"client/internal/feature/tasks":        {"client/internal/core/device", "client/internal/feature/admin"},
-	"client/internal/feature/library":      {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/admin"},
-	"client/internal/feature/rollcall":     {"client/internal/core/device", "client/internal/feature/agenda"},
-	"client/internal/feature/requests":     {"client/internal/core/device", "client/internal/feature/agenda"},
-	"client/internal/feature/conclusions":  {"client/internal/core/device", "client/internal/feature/agenda"},
-	"client/internal/feature/minutes":      {"client/internal/core/device", "client/internal/feature/agenda"},
-	"client/internal/feature/speakers":     {"client/internal/core/device", "client/internal/feature/agenda"},
-	"client/internal/feature/chair":        {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/annotations", "client/internal/feature/votes", "client/internal/feature/rollcall"},
-	"client/internal/feature/admin":        {"client/internal/core/device", "client/internal/feature/agenda"},
-	"client/internal/feature/officialdocs": {"client/internal/core/device", "client/internal/feature/agenda"},
+	"client/internal/core/device":                   nil,
+	"client/internal/feature/meeting/agenda":        {"client/internal/core/device"},
+	"client/internal/feature/reader":                {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
+	"client/internal/feature/reader/annotations":    {"client/internal/core/device", "client/internal/feature/meeting/agenda", "client/internal/feature/reader"},
+	"client/internal/feature/sitting/votes":         {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
+	"client/internal/feature/home/drafts":           {"client/internal/core/device"},
+	"client/internal/feature/meeting/exports":       {"client/internal/core/device"},
+	"client/internal/feature/official/signing":      {"client/internal/core/device"},
+	"client/internal/feature/office/tasks":          {"client/internal/core/device", "client/internal/feature/admin"},
+	"client/internal/feature/office/library":        {"client/internal/core/device", "client/internal/feature/meeting/agenda", "client/internal/feature/admin"},
+	"client/internal/feature/sitting/rollcall":      {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
+	"client/internal/feature/sitting/requests":      {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
+	"client/internal/feature/sitting/conclusions":   {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
+	"client/internal/feature/sitting/minutes":       {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
+	"client/internal/feature/sitting/speakers":      {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
+	"client/internal/feature/sitting/chair":         {"client/internal/core/device", "client/internal/feature/meeting/agenda", "client/internal/feature/reader/annotations", "client/internal/feature/sitting/votes", "client/internal/feature/sitting/rollcall"},
+	"client/internal/feature/admin":                 {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
+	"client/internal/feature/official/officialdocs": {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
 
-	"client/internal/feature/consultations": {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/admin"},
+	"client/internal/feature/office/consultations": {"client/internal/core/device", "client/internal/feature/meeting/agenda", "client/internal/feature/admin"},
 
-	"client/internal/feature/inbox": {"client/internal/feature"},
-	"client/internal/controller":    {"client/internal"},
+	"client/internal/feature/home/inbox": {"client/internal/feature"},
+	"client/internal/controller":         {"client/internal"},
 }
 
 func TestFeatureImportsAreAllowed(t *testing.T) {

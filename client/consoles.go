@@ -4,17 +4,17 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/controller"
-	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/votescreen"
+	"phonghop/client/internal/ui/sitting/voteview"
 )
 
 // newConsoles returns the factories for the ballot and the secretary's screens.
 func newConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) shell.ConsoleConstructors {
 	consoles := deskConsoles(ctrl, files)
 	consoles.Ballot = func(w fyne.Window, onViewDocument func(votes.BallotView)) shell.BallotOverlay {
-		b := votescreen.NewBallot(w.Canvas(), ctrl.Votes, ctrl.Drafts)
+		b := voteview.NewBallot(w.Canvas(), ctrl.Votes, ctrl.Drafts)
 		b.OnViewDocument, b.SaveFile = onViewDocument, files.Save
 		return b
 	}

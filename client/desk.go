@@ -9,23 +9,23 @@ import (
 
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/ui/deskscreen"
-	"phonghop/client/internal/ui/deskscreen/administration"
-	"phonghop/client/internal/ui/deskscreen/consultation"
-	"phonghop/client/internal/ui/deskscreen/documents"
-	"phonghop/client/internal/ui/deskscreen/editor"
-	"phonghop/client/internal/ui/deskscreen/invitations"
-	"phonghop/client/internal/ui/deskscreen/meetingform"
-	"phonghop/client/internal/ui/deskscreen/participants"
-	"phonghop/client/internal/ui/deskscreen/roomadmin"
-	"phonghop/client/internal/ui/deskscreen/statsscreen"
+	"phonghop/client/internal/feature/office/consultations"
+	"phonghop/client/internal/ui/admin/adminscreen"
+	"phonghop/client/internal/ui/admin/roomadmin"
+	"phonghop/client/internal/ui/desk/consultation"
+	"phonghop/client/internal/ui/desk/deskscreen"
+	"phonghop/client/internal/ui/desk/documents"
+	"phonghop/client/internal/ui/desk/editor"
+	"phonghop/client/internal/ui/desk/invitations"
+	"phonghop/client/internal/ui/desk/meetingform"
+	"phonghop/client/internal/ui/desk/participants"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/office/statsscreen"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/votescreen"
+	"phonghop/client/internal/ui/sitting/voteview"
 	"phonghop/shared/domain/roster"
 )
 
@@ -50,7 +50,7 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 			meetingform.New(host, deskServices(ctrl).MeetingForms, nav.OpenNewMeeting).OpenFromList(ctrl.Agenda.Meetings(), isCopy)
 		},
 		MeetingDesk: func(id string, on fyne.Window, nav shell.NavigationCallbacks, show func(pane.Tab), isOnTop func() bool) shell.MeetingDesk {
-			votes := newItemPanel(ctrl, votescreen.NewChairPanel(ctrl.Votes, ctrl.Device, ctrl.Drafts, "", files.Save))
+			votes := newItemPanel(ctrl, voteview.NewChairPanel(ctrl.Votes, ctrl.Device, ctrl.Drafts, "", files.Save))
 			return drops.add(on, isOnTop, deskscreen.New(deskServices(ctrl), id, deskscreen.Options{NavigationCallbacks: nav, ShowTab: show,
 				Files: files, SaveFile: files.Save, PrintFile: printFile, Votes: votes}))
 		},
@@ -59,12 +59,12 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 				CurrentUser: func() roster.Person { return ctrl.Device.SessionView().Me },
 				Save:        files.Save, OpenOfficeExport: nav.OpenOfficeExport})
 		},
-		AdministrationSections: administration.Sections,
+		AdministrationSections: adminscreen.Sections,
 		Administration: func(section string, on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 			room := ctrl.RoomAdmin
-			services := administration.Services{Agenda: ctrl.Agenda, Device: ctrl.Device, Drafts: ctrl.Drafts,
+			services := adminscreen.Services{Agenda: ctrl.Agenda, Device: ctrl.Device, Drafts: ctrl.Drafts,
 				Room: room, Units: room, Rules: room, Emblem: room, Server: room, Security: room, Templates: room}
-			return administration.New(nav.Stack, services, administration.Links{OpenMeeting: nav.OpenMeeting, Save: files.Save, Print: printFile,
+			return adminscreen.New(nav.Stack, services, adminscreen.Links{OpenMeeting: nav.OpenMeeting, Save: files.Save, Print: printFile,
 				PickWorkbook:   pickFiles(on, false, ".xlsx"),
 				OpenRegister:   func() { nav.OpenPlace(shell.PlaceDocuments) },
 				PickTemplate:   pickFiles(on, false, ".docx", ".doc"),

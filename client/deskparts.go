@@ -4,12 +4,12 @@ package main
 
 import (
 	"phonghop/client/internal/controller"
-	"phonghop/client/internal/ui/deskscreen/editor"
-	"phonghop/client/internal/ui/scriptview"
-	"phonghop/client/internal/ui/votescreen"
+	"phonghop/client/internal/ui/desk/editor"
+	"phonghop/client/internal/ui/sitting/scriptview"
+	"phonghop/client/internal/ui/sitting/voteview"
 )
 
 // newItemPanel returns what the meeting editor shows below an item's documents: its votes and the chair's script.
-func newItemPanel(ctrl *controller.Controller, votes *votescreen.ChairPanel) editor.VotesPanel {
-	return editor.JoinPanels(votescreen.NewSecretaryPanel(ctrl.Votes, votes, ctrl.RoomAdmin.MeetingRules), scriptview.NewPanel(ctrl.Chair, ctrl.Device, ctrl.Drafts))
+func newItemPanel(ctrl *controller.Controller, votes *voteview.ChairPanel) editor.VotesPanel {
+	return editor.JoinPanels(voteview.NewSecretaryPanel(ctrl.Votes, votes, ctrl.RoomAdmin.MeetingRules), scriptview.NewPanel(ctrl.Chair, ctrl.Device, ctrl.Drafts))
 }

@@ -13,8 +13,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/reader/pageview"
 	"phonghop/client/internal/ui/shell"
 )
 

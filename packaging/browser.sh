@@ -18,7 +18,7 @@ cold='client/internal/ui/...screen... client/internal/ui/...form client/internal
     client client/internal/controller client/internal/core/device client/internal/ui/app client/internal/ui/shell client/internal/ui/display
     client/internal/ui/filepicker client/internal/ui/...list client/internal/ui/kit/dropdown client/internal/ui/kit/chart shared/protocol shared/domain/meeting
     shared/domain/official shared/domain/org shared/domain/poll shared/domain/roster shared/domain/secretariat shared/domain/task
-    client/internal/ui/docsearch client/internal/ui/filecomments client/internal/ui/scriptview client/internal/ui/waitingbar client/internal/ui/officialtext
+    client/internal/ui/reader/docsearch client/internal/ui/filecomments client/internal/ui/sitting/scriptview client/internal/ui/waitingbar client/internal/ui/officialtext
     client/internal/ui/kit/table client/internal/ui/kit/input client/internal/ui/kit/pane client/internal/core/cache client/internal/core/session
     shared/discovery shared/notesummary shared/domain/floor shared/domain/seating shared/domain/workday
     shared/domain/security shared/letterhead shared/ballot client/internal/platform/sign... client/internal/platform/httpmsg

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Runs the go command with the patched modules and the flags that every build and test of this project uses.
 #
-#   packaging/go.sh test ./client/internal/ui/votescreen
+#   packaging/go.sh test ./client/internal/ui/sitting/voteview
 #
 # Builds share Go's cache only if their flags are equal. The flags are passed in the environment, so that programs which a test
 # builds get them too. Debug information costs a tenth of the compiler's time; for a debugger, add -gcflags='all=-N -l'.

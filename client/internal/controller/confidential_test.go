@@ -11,7 +11,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/feature/library"
+	"phonghop/client/internal/feature/office/library"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"

@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/feature/officialdocs"
-	"phonghop/client/internal/feature/signing"
+	"phonghop/client/internal/feature/office/consultations"
+	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/client/internal/feature/official/signing"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"

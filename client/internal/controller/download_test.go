@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/reader/annotations"
 	"phonghop/shared/domain/meeting"
 )
 

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/exports"
+	"phonghop/client/internal/feature/meeting/exports"
 	"phonghop/shared/protocol"
 )
 

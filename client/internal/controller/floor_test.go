@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/sitting/chair"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"

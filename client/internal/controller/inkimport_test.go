@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/feature/reader/annotations"
 	"phonghop/shared/domain/ink"
 )
 

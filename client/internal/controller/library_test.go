@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/feature/library"
-	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/office/library"
+	"phonghop/client/internal/feature/official/officialdocs"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"

@@ -8,8 +8,8 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/office/consultations"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"

@@ -13,10 +13,10 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/annotations"
-	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/client/internal/feature/official/signing"
 	"phonghop/client/internal/feature/reader"
-	"phonghop/client/internal/feature/signing"
+	"phonghop/client/internal/feature/reader/annotations"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )

@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/feature/annotations"
-	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/reader/annotations"
+	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"

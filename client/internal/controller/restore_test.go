@@ -10,8 +10,8 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/reader/annotations"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"

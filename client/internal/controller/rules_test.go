@@ -5,7 +5,7 @@ package controller
 import (
 	"testing"
 
-	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/feature/reader/annotations"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"

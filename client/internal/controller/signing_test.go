@@ -14,7 +14,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/signing"
+	"phonghop/client/internal/feature/official/signing"
 	"phonghop/client/internal/platform/signservice"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"

@@ -10,7 +10,7 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/feature/office/tasks"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/feature/office/tasks"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/task"
 )

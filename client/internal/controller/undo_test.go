@@ -6,9 +6,9 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/feature/sitting/chair"
+	"phonghop/client/internal/feature/sitting/speakers"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/floor"

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 )

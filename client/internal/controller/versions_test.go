@@ -5,7 +5,7 @@ package controller
 import (
 	"testing"
 
-	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/shared/domain/meeting"
 )

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"

@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/sitting/chair"
+	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/floor"

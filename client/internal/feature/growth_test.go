@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/memo"
-	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/client/internal/feature/meeting/agenda/agendatest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"

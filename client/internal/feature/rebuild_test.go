@@ -13,20 +13,20 @@ import (
 	"pgregory.net/rapid"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/feature/agenda/agendatest"
-	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/meeting/agenda/agendatest"
 	"phonghop/client/internal/feature/reader"
-	"phonghop/client/internal/feature/rollcall"
-	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/feature/sitting/chair"
+	"phonghop/client/internal/feature/sitting/rollcall"
+	"phonghop/client/internal/feature/sitting/votes"
+	"phonghop/client/replica"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/replica"
 )
 
 // rebuilds loads all view models after an event, and names the memoised functions that ran.

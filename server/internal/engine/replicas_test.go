@@ -14,10 +14,10 @@ import (
 
 	"pgregory.net/rapid"
 
+	"phonghop/client/replica"
 	"phonghop/server/internal/engine"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
-	"phonghop/shared/replica"
 )
 
 // testClient simulates a device. It has a replica, which is the device's local copy of the server's state.

@@ -14,9 +14,9 @@ import (
 	"phonghop/client/internal/core/cache"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/platform/pdfrender"
+	"phonghop/client/replica"
 	"phonghop/shared/discovery"
 	"phonghop/shared/protocol"
-	"phonghop/shared/replica"
 	"phonghop/shared/text"
 )
 

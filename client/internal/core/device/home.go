@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/session"
+	"phonghop/client/replica"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
-	"phonghop/shared/replica"
 )
 
 // In a browser the only room is the server that served the page, and the sign-in is an HttpOnly cookie. The device

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/session"
+	"phonghop/client/replica"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
-	"phonghop/shared/replica"
 )
 
 // startLogin starts a session for the room's signed-in user. If server is nil, it creates a new HTTP client for the

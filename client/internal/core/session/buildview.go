@@ -1,10 +1,10 @@
 package session
 
 import (
+	"phonghop/client/replica"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/protocol"
-	"phonghop/shared/replica"
 )
 
 // rebuildView recomputes s.view. The caller holds s.mu.

@@ -8,8 +8,8 @@ import (
 	"math/rand/v2"
 	"time"
 
+	"phonghop/client/replica"
 	"phonghop/shared/protocol"
-	"phonghop/shared/replica"
 )
 
 // Reconnect delays. The delays are short because the server is on the local network. They are randomised because all

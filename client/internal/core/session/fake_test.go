@@ -18,11 +18,11 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/cache"
+	"phonghop/client/replica"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
-	"phonghop/shared/replica"
 )
 
 const (

@@ -7,10 +7,10 @@ import (
 
 	"github.com/google/uuid"
 
+	"phonghop/client/replica"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
-	"phonghop/shared/replica"
 )
 
 // LiveStroke is a pen stroke that another user is still drawing. When the user finishes, the annotation layer receives

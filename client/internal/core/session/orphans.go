@@ -3,8 +3,8 @@ package session
 import (
 	"errors"
 
+	"phonghop/client/replica"
 	"phonghop/shared/protocol"
-	"phonghop/shared/replica"
 )
 
 // Each client instance (browser tab) of a user has its own outbox of pending commands, so no instance sends another's

@@ -12,10 +12,10 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/cache"
+	"phonghop/client/replica"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
-	"phonghop/shared/replica"
 )
 
 // fakeLocks simulates the browser's Web Locks: a tab holds a lock until it closes.

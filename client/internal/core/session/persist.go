@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/cache"
+	"phonghop/client/replica"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
-	"phonghop/shared/replica"
 )
 
 // OutboxRecordName is the name of the cache record that contains the pending commands. The record exists only while

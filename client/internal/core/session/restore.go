@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"phonghop/client/replica"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
-	"phonghop/shared/replica"
 )
 
 // RestoreReport describes data that this device had but that the server lost when the server was restored from a

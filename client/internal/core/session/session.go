@@ -12,11 +12,11 @@ import (
 	"phonghop/client/internal/core/cache"
 	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/platform/pdfrender"
+	"phonghop/client/replica"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/replica"
 )
 
 // Options configures a Session.

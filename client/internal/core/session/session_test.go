@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/cache"
+	"phonghop/client/replica"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
-	"phonghop/shared/replica"
 )
 
 func TestResumesStreamsAfterDisconnect(t *testing.T) {

@@ -5,12 +5,12 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/memo"
+	"phonghop/client/replica"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
-	"phonghop/shared/replica"
 )
 
 // ConnState is the state of a session's connection to the server.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/meeting/agenda"
 )
 
 // meetingContext wraps agenda.MeetingContext, the snapshot of a meeting as one user sees it, so that this package can

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"phonghop/client/internal/core/device/devicetest"
-	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/client/internal/feature/meeting/agenda/agendatest"
 	"phonghop/shared/domain/meeting"
 )
 

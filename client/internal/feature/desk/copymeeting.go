@@ -8,7 +8,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/seating"
 	"phonghop/shared/domain/task"

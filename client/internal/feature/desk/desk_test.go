@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/client/internal/feature/meeting/agenda/agendatest"
 	"phonghop/shared/domain/meeting"
 )
 

@@ -7,7 +7,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"

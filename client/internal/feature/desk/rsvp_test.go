@@ -5,7 +5,7 @@ package desk
 import (
 	"testing"
 
-	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/client/internal/feature/meeting/agenda/agendatest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 )

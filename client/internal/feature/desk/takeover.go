@@ -3,7 +3,7 @@ package desk
 import (
 	"time"
 
-	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 )

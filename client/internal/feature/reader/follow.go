@@ -3,7 +3,7 @@ package reader
 import (
 	"maps"
 
-	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/shared/domain/meeting"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/meeting/agenda/agendatest"
 	"phonghop/shared/domain/meeting"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/image/draw"
 
-	"phonghop/client/internal/ui/kit/resample"
+	"phonghop/client/internal/feature/reader/resample"
 	"phonghop/shared/protocol"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/device/devicetest"
-	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/meeting/agenda/agendatest"
 	"phonghop/shared/domain/meeting"
 )
 

@@ -5,7 +5,7 @@ package reader
 import (
 	"testing"
 
-	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/client/internal/feature/meeting/agenda/agendatest"
 	"phonghop/shared/domain/meeting"
 )
 

@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/shared/domain/meeting"
 )
 

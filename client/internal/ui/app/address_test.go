@@ -9,13 +9,13 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/consultations/consultationtest"
+	"phonghop/client/internal/feature/office/consultations/consultationtest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/reportscreen"
-	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/official/officialscreen"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest/screentest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -116,7 +116,7 @@ func TestLoadingTheDeskReturnsToTheDocuments(t *testing.T) {
 	f.Consultation.List = []protocol.MeetingSummary{{ID: f.Consultation.ID, Purpose: string(meeting.ForOpinions)}}
 	s := screentest.New(t, f, o, screentest.TabletSize)
 	for id, want := range map[string]string{"m": "/meeting/m/tab/documents", f.Consultation.ID: "/opinions/" + f.Consultation.ID} {
-		screentest.ScreensOf[*reportscreen.Area](s).LoadDesk(id)
+		screentest.ScreensOf[*officialscreen.Area](s).LoadDesk(id)
 		if s.Update(); h.address != want {
 			t.Errorf("%s: the address is %s", id, h.address)
 		}

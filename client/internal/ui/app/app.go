@@ -9,30 +9,30 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/ui/agendascreen"
-	"phonghop/client/internal/ui/attendancescreen"
-	"phonghop/client/internal/ui/comparescreen"
-	"phonghop/client/internal/ui/consultationscreen"
-	"phonghop/client/internal/ui/cover"
-	"phonghop/client/internal/ui/exportscreen"
+	"phonghop/client/internal/ui/account/settingsscreen"
+	"phonghop/client/internal/ui/account/signinscreen"
 	"phonghop/client/internal/ui/filepicker"
-	"phonghop/client/internal/ui/homescreen"
+	"phonghop/client/internal/ui/home/homescreen"
 	"phonghop/client/internal/ui/kit/mainthread"
-	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/render"
-	"phonghop/client/internal/ui/libraryscreen"
-	"phonghop/client/internal/ui/minutesscreen"
-	"phonghop/client/internal/ui/notescreen"
-	"phonghop/client/internal/ui/projectorscreen"
-	"phonghop/client/internal/ui/readerscreen"
-	"phonghop/client/internal/ui/reportscreen"
-	"phonghop/client/internal/ui/requestscreen"
-	"phonghop/client/internal/ui/settingsscreen"
+	"phonghop/client/internal/ui/meeting/agendascreen"
+	"phonghop/client/internal/ui/meeting/cover"
+	"phonghop/client/internal/ui/meeting/exportscreen"
+	"phonghop/client/internal/ui/office/consultationscreen"
+	"phonghop/client/internal/ui/office/libraryscreen"
+	"phonghop/client/internal/ui/office/taskscreen"
+	"phonghop/client/internal/ui/official/officialscreen"
+	"phonghop/client/internal/ui/official/signscreen"
+	"phonghop/client/internal/ui/reader/comparescreen"
+	"phonghop/client/internal/ui/reader/notescreen"
+	"phonghop/client/internal/ui/reader/pageview"
+	"phonghop/client/internal/ui/reader/readerscreen"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/signinscreen"
-	"phonghop/client/internal/ui/signscreen"
-	"phonghop/client/internal/ui/speakscreen"
-	"phonghop/client/internal/ui/taskscreen"
+	"phonghop/client/internal/ui/sitting/attendancescreen"
+	"phonghop/client/internal/ui/sitting/minutesscreen"
+	"phonghop/client/internal/ui/sitting/projectorscreen"
+	"phonghop/client/internal/ui/sitting/requestscreen"
+	"phonghop/client/internal/ui/sitting/speakscreen"
 )
 
 // App is the user interface of one window. It implements shell.Router.
@@ -48,7 +48,7 @@ type App struct {
 	SpeakingScreens   speakscreen.Area
 	Requests          requestscreen.Area
 	Minutes           minutesscreen.Area
-	Reports           reportscreen.Area
+	Reports           officialscreen.Area
 	Reader            readerscreen.Area
 	VersionComparison comparescreen.Area
 	Exports           exportscreen.Area
@@ -132,7 +132,7 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.SpeakingScreens = speakscreen.Area{Shell: s, Services: services.SpeakingScreens, OpenItem: a.Agenda.OpenItem}
 	a.Requests = requestscreen.Area{Shell: s, Services: services.Requests}
 	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, TaskSection: a.Tasks.ConclusionSection}
-	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports, OpenConclusion: a.Minutes.OpenConclusion, AddToLibrary: a.addToLibrary,
+	a.Reports = officialscreen.Area{Shell: s, Services: services.Reports, OpenConclusion: a.Minutes.OpenConclusion, AddToLibrary: a.addToLibrary,
 		OpenReader: a.Reader.OpenWith, EmbedReader: a.Reader.Embed, OpenTab: a.openDocumentsTab, HasTab: a.hasDocumentsTab,
 		PreparesPoll: a.Consultations.IsSecretaryOf,
 		LacksTasks:   a.Tasks.LacksTasks, HasOutdatedTasks: a.Tasks.HasOutdatedTasks, UnsavedConclusions: a.Minutes.UnsavedConclusions}

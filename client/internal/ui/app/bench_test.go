@@ -9,9 +9,9 @@ import (
 
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/kit/mainthread"
-	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/uitest/screentest"
 	"phonghop/shared/domain/meeting"
 )
 

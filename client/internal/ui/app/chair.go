@@ -3,9 +3,9 @@ package app
 import (
 	"slices"
 
-	"phonghop/client/internal/ui/chairscreen"
-	"phonghop/client/internal/ui/readerscreen"
+	"phonghop/client/internal/ui/reader/readerscreen"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/sitting/chairscreen"
 )
 
 func (a *App) connectChairConsole(services *chairscreen.Services) {

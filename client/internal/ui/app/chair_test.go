@@ -16,16 +16,16 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/client/internal/ui/app"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/sitting/voteview"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/votescreen"
+	"phonghop/client/internal/ui/uitest/screentest"
 	"phonghop/server/servertest"
 	"phonghop/shared/discovery"
 	"phonghop/shared/domain/attendance"
@@ -107,7 +107,7 @@ func runSitting(t *testing.T, members int, lastTapKey string) {
 	uitest.App(theme.Options{})
 	defer mainthread.ReplaceRunner(func(f func()) { queue <- f })()
 	c, w, o := s.signIn(servertest.Chair), test.NewTempWindow(t, nil), screentest.VietnameseOptions(1)
-	ballot := votescreen.NewBallot(w.Canvas(), c.Votes, c.Drafts)
+	ballot := voteview.NewBallot(w.Canvas(), c.Votes, c.Drafts)
 	o.Consoles.Ballot = func(fyne.Window, func(votes.BallotView)) shell.BallotOverlay { return ballot }
 	w.Resize(uitest.ReferenceSizes[0])
 	a := app.New(app.ServicesFromController(c), w, o)

@@ -3,12 +3,12 @@ package app
 import (
 	"strings"
 
-	"phonghop/client/internal/feature/consultations"
-	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/agendascreen"
+	"phonghop/client/internal/feature/office/consultations"
+	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/readerscreen"
+	"phonghop/client/internal/ui/meeting/agendascreen"
+	"phonghop/client/internal/ui/reader/readerscreen"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 )

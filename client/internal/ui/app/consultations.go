@@ -1,8 +1,8 @@
 package app
 
 import (
-	"phonghop/client/internal/feature/signing"
-	"phonghop/client/internal/ui/consultationscreen"
+	"phonghop/client/internal/feature/official/signing"
+	"phonghop/client/internal/ui/office/consultationscreen"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )

@@ -3,8 +3,8 @@
 package app
 
 import (
-	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/meeting/agendascreen"
 )
 
 // connectDeskTabs gives the meeting's page the secretary's tabs that other areas implement.

@@ -6,8 +6,8 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/client/internal/ui/uitest/screentest"
 )
 
 // No screen is clipped on any device, however long the texts are.

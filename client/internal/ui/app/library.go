@@ -1,10 +1,10 @@
 package app
 
 import (
-	"phonghop/client/internal/feature/library"
-	"phonghop/client/internal/feature/officialdocs"
-	"phonghop/client/internal/ui/agendascreen"
-	"phonghop/client/internal/ui/libraryscreen"
+	"phonghop/client/internal/feature/office/library"
+	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/client/internal/ui/meeting/agendascreen"
+	"phonghop/client/internal/ui/office/libraryscreen"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 )

@@ -7,13 +7,13 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/ui/agendascreen"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/readerscreen"
-	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/meeting/agendascreen"
+	"phonghop/client/internal/ui/reader/readerscreen"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest/screentest"
 )
 
 // If an item has several documents, the console lists them. If its only document is being presented, the console opens

@@ -3,7 +3,7 @@ package app
 import (
 	"testing"
 
-	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/uitest/screentest"
 )
 
 func TestPlacesTasksAndPollsHaveAddresses(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"

@@ -7,8 +7,8 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/mainthread"
-	"phonghop/client/internal/ui/kit/pageview"
-	"phonghop/client/internal/ui/readerscreen"
+	"phonghop/client/internal/ui/reader/pageview"
+	"phonghop/client/internal/ui/reader/readerscreen"
 )
 
 // A browser tab covers the starting client with an HTML page or with a picture of the last page. This file removes that

@@ -2,9 +2,9 @@ package app
 
 import (
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/ui/homescreen"
-	"phonghop/client/internal/ui/readerscreen"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/home/homescreen"
+	"phonghop/client/internal/ui/reader/readerscreen"
 	"phonghop/client/internal/ui/shell"
 )
 

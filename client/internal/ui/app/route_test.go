@@ -8,11 +8,11 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/readerscreen"
-	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/reader/readerscreen"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest/screentest"
 	"phonghop/shared/domain/meeting"
 )
 

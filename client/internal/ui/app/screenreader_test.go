@@ -10,8 +10,8 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/client/internal/ui/uitest/screentest"
 )
 
 func TestDelegateScreensNameEveryControl(t *testing.T) {

@@ -5,30 +5,30 @@ import (
 
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/reader"
-	"phonghop/client/internal/ui/agendascreen"
-	"phonghop/client/internal/ui/attendancescreen"
-	"phonghop/client/internal/ui/chairscreen"
-	"phonghop/client/internal/ui/comparescreen"
-	"phonghop/client/internal/ui/consultationscreen"
-	"phonghop/client/internal/ui/cover"
+	"phonghop/client/internal/ui/account/settingsscreen"
+	"phonghop/client/internal/ui/account/signinscreen"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/exportscreen"
-	"phonghop/client/internal/ui/homescreen"
-	"phonghop/client/internal/ui/libraryscreen"
-	"phonghop/client/internal/ui/minutesscreen"
-	"phonghop/client/internal/ui/notescreen"
-	"phonghop/client/internal/ui/projectorscreen"
-	"phonghop/client/internal/ui/readerscreen"
-	"phonghop/client/internal/ui/reportscreen"
-	"phonghop/client/internal/ui/requestscreen"
-	"phonghop/client/internal/ui/settingsscreen"
+	"phonghop/client/internal/ui/home/homescreen"
+	"phonghop/client/internal/ui/meeting/agendascreen"
+	"phonghop/client/internal/ui/meeting/cover"
+	"phonghop/client/internal/ui/meeting/exportscreen"
+	"phonghop/client/internal/ui/office/consultationscreen"
+	"phonghop/client/internal/ui/office/libraryscreen"
+	"phonghop/client/internal/ui/office/taskscreen"
+	"phonghop/client/internal/ui/official/officialscreen"
+	"phonghop/client/internal/ui/official/signscreen"
+	"phonghop/client/internal/ui/reader/comparescreen"
+	"phonghop/client/internal/ui/reader/notescreen"
+	"phonghop/client/internal/ui/reader/readerscreen"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/signinscreen"
-	"phonghop/client/internal/ui/signscreen"
-	"phonghop/client/internal/ui/speakscreen"
-	"phonghop/client/internal/ui/taskscreen"
+	"phonghop/client/internal/ui/sitting/attendancescreen"
+	"phonghop/client/internal/ui/sitting/chairscreen"
+	"phonghop/client/internal/ui/sitting/minutesscreen"
+	"phonghop/client/internal/ui/sitting/projectorscreen"
+	"phonghop/client/internal/ui/sitting/requestscreen"
+	"phonghop/client/internal/ui/sitting/speakscreen"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
 )
@@ -45,7 +45,7 @@ type Services struct {
 	SpeakingScreens   speakscreen.Services
 	Requests          requestscreen.Services
 	Minutes           minutesscreen.Services
-	Reports           reportscreen.Services
+	Reports           officialscreen.Services
 	Reader            readerscreen.Services
 	VersionComparison comparescreen.Services
 	Exports           exportscreen.Services
@@ -108,7 +108,7 @@ func ServicesFromController(c *controller.Controller) Services {
 		SpeakingScreens: speakscreen.Services{Commands: c.Device, Agenda: c.Agenda, Speakers: c.Speakers},
 		Requests:        requestscreen.Services{Commands: c.Device, Agenda: c.Agenda, Requests: c.Requests},
 		Minutes:         minutesscreen.Services{Commands: c.Device, Minutes: c.Minutes, Conclusions: c.Conclusions},
-		Reports:         reportscreen.Services{Device: c.Device, Commands: c.Device, Agenda: c.Agenda, Corrections: c.Minutes, Official: c.Official},
+		Reports:         officialscreen.Services{Device: c.Device, Commands: c.Device, Agenda: c.Agenda, Corrections: c.Minutes, Official: c.Official},
 		Reader: readerscreen.Services{Commands: c.Device, Agenda: c.Agenda, Search: c.Reader, Changes: c.Reader, Reader: c.Reader, Chair: c.Chair,
 			Ink: c.Annotations, Requests: c.Requests, LoadDocument: loadDocument, LoadTaskDocument: loadTaskDocument},
 		VersionComparison: comparescreen.Services{Agenda: c.Agenda, Reader: c.Reader},

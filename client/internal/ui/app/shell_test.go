@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"phonghop/client/internal/ui/kit/form"
-	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/client/internal/ui/uitest/screentest"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"

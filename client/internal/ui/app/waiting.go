@@ -3,7 +3,7 @@ package app
 import (
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/chairscreen"
+	"phonghop/client/internal/ui/sitting/chairscreen"
 )
 
 // Footer implements shell.FooterProvider. It shows the chair what waits on every screen except the console.

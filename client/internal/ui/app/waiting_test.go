@@ -5,12 +5,12 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/feature/requests"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/sitting/requests"
 	"phonghop/client/internal/ui/app"
-	"phonghop/client/internal/ui/chairscreen"
-	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/sitting/chairscreen"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/client/internal/ui/uitest/screentest"
 )
 
 func TestChairSeesWhatWaitsOnEveryScreen(t *testing.T) {

@@ -10,8 +10,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/reader"
-	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/reader/pageview"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )

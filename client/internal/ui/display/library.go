@@ -3,7 +3,7 @@ package display
 import (
 	"strings"
 
-	"phonghop/client/internal/feature/library"
+	"phonghop/client/internal/feature/office/library"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"

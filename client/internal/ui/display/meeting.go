@@ -7,9 +7,9 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/feature/requests"
-	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/sitting/requests"
+	"phonghop/client/internal/feature/sitting/rollcall"
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"

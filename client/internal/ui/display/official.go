@@ -3,7 +3,7 @@ package display
 import (
 	"strings"
 
-	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/feature/official/officialdocs"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/official"

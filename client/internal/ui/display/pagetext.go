@@ -5,10 +5,10 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/client/internal/reflow"
+	"phonghop/client/internal/feature/reader/reflow"
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/reader/pageview"
 	"phonghop/shared/protocol"
 )
 

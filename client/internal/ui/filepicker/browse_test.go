@@ -3,7 +3,7 @@ package filepicker_test
 import (
 	"testing"
 
-	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/desk/desktest"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"

@@ -4,7 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/meeting/agenda"
 )
 
 // BallotOverlay covers all screens, at layer.Ballot, while a vote needs the user's input.

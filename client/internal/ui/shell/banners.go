@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"

@@ -5,9 +5,9 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/uitest/screentest"
 	"phonghop/shared/protocol"
 )
 

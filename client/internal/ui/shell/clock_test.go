@@ -12,8 +12,8 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest/screentest"
 )
 
 // timedView calls onModel whenever its model is loaded.

@@ -7,12 +7,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/reader/pageview"
 	"phonghop/shared/domain/meeting"
 )
 

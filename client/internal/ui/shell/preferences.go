@@ -4,8 +4,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/reader/pageview"
 )
 
 // Preferences holds the user's display settings on this device.

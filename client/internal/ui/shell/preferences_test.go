@@ -9,8 +9,8 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest/screentest"
 )
 
 // The sidebar and page buttons switch sides without a restart, and the preference is saved.

@@ -2,7 +2,7 @@ package shell
 
 import (
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/kit/pane"
 )
 

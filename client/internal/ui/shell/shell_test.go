@@ -10,9 +10,9 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/client/internal/ui/uitest/screentest"
 )
 
 func TestWindowTitleShowsRoomScreenAndUser(t *testing.T) {

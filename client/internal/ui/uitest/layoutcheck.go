@@ -12,9 +12,9 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/client/internal/ui/kit/a11y"
-	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/reader/pageview"
 )
 
 // Minimum usable sizes, independent of the text scale.

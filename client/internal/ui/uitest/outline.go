@@ -16,9 +16,9 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/a11y"
-	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/reader/pageview"
 )
 
 // outline returns the text snapshot of c: one line per visible object, in paint order, indented below the control that

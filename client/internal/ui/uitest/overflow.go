@@ -11,8 +11,8 @@ import (
 
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/reader/pageview"
 )
 
 // HorizontalOverflows lists the texts, buttons and fields that cross the left or right edge of c. It also reports

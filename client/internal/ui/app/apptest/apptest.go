@@ -7,28 +7,28 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/feature/consultations"
-	"phonghop/client/internal/ui/agendascreen"
+	"phonghop/client/internal/feature/office/consultations"
+	"phonghop/client/internal/ui/account/settingsscreen"
+	"phonghop/client/internal/ui/account/signinscreen"
 	"phonghop/client/internal/ui/app"
-	"phonghop/client/internal/ui/attendancescreen"
-	"phonghop/client/internal/ui/comparescreen"
-	"phonghop/client/internal/ui/consultationscreen"
-	"phonghop/client/internal/ui/exportscreen"
-	"phonghop/client/internal/ui/homescreen"
-	"phonghop/client/internal/ui/libraryscreen"
-	"phonghop/client/internal/ui/minutesscreen"
-	"phonghop/client/internal/ui/notescreen"
-	"phonghop/client/internal/ui/projectorscreen"
-	"phonghop/client/internal/ui/readerscreen"
-	"phonghop/client/internal/ui/reportscreen"
-	"phonghop/client/internal/ui/requestscreen"
-	"phonghop/client/internal/ui/screentest"
-	"phonghop/client/internal/ui/settingsscreen"
+	"phonghop/client/internal/ui/home/homescreen"
+	"phonghop/client/internal/ui/meeting/agendascreen"
+	"phonghop/client/internal/ui/meeting/exportscreen"
+	"phonghop/client/internal/ui/office/consultationscreen"
+	"phonghop/client/internal/ui/office/libraryscreen"
+	"phonghop/client/internal/ui/office/taskscreen"
+	"phonghop/client/internal/ui/official/officialscreen"
+	"phonghop/client/internal/ui/official/signscreen"
+	"phonghop/client/internal/ui/reader/comparescreen"
+	"phonghop/client/internal/ui/reader/notescreen"
+	"phonghop/client/internal/ui/reader/readerscreen"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/signinscreen"
-	"phonghop/client/internal/ui/signscreen"
-	"phonghop/client/internal/ui/speakscreen"
-	"phonghop/client/internal/ui/taskscreen"
+	"phonghop/client/internal/ui/sitting/attendancescreen"
+	"phonghop/client/internal/ui/sitting/minutesscreen"
+	"phonghop/client/internal/ui/sitting/projectorscreen"
+	"phonghop/client/internal/ui/sitting/requestscreen"
+	"phonghop/client/internal/ui/sitting/speakscreen"
+	"phonghop/client/internal/ui/uitest/screentest"
 )
 
 // Main runs the tests of a package that uses screentest.New. Call it from TestMain in an external test file.
@@ -59,7 +59,7 @@ func servicesFromFake(f *screentest.Fake) app.Services {
 		SpeakingScreens:   speakscreen.Services{Commands: f, Agenda: f, Speakers: f},
 		Requests:          requestscreen.Services{Commands: f, Agenda: f, Requests: f},
 		Minutes:           minutesscreen.Services{Commands: f, Minutes: f, Conclusions: f},
-		Reports:           reportscreen.Services{Device: f, Commands: f, Agenda: f, Corrections: f, Official: &f.Official},
+		Reports:           officialscreen.Services{Device: f, Commands: f, Agenda: f, Corrections: f, Official: &f.Official},
 		Reader:            readerscreen.Services{Commands: f, Agenda: f, Search: f, Changes: f, Reader: f, Chair: f, Ink: f, Requests: f, LoadDocument: f.Document, LoadTaskDocument: f.TaskDocument},
 		VersionComparison: comparescreen.Services{Agenda: f, Reader: f},
 		Exports:           exportscreen.Services{Agenda: f, Exports: f},

@@ -1,0 +1,267 @@
+// Package inbox builds the list of everything that waits for the user ("Cần xử lý") from the view models of the other
+// features. It has no state: a row exists as long as its source says that the step is open.
+package inbox
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/home/drafts"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/office/consultations"
+	"phonghop/client/internal/feature/office/tasks"
+	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
+)
+
+// Kind is the step that a row asks for.
+type Kind int
+
+// Kinds of rows.
+const (
+	AnswerInvitation Kind = iota
+	AnswerAgain           // the meeting was moved
+	NameAttendees         // for an invited unit
+	GiveOpinion           // on an item, before its meeting
+	AnswerPoll
+	ApprovePoll
+	CorrectPoll
+	ReadSchedule
+	ReadItem
+	ReadDocument
+	ReadVersion
+	SubmitDocuments
+	AcceptTask
+	ReportOnTask
+	ReworkTask
+	ConfirmTask
+	DecideOnTask // a question, a request, or a person who has left
+	SubmitOfficial
+	CommentOnOfficial
+	ApproveOfficial
+	SignOfficial
+	NumberOfficial
+	SealOfficial
+	ScanOfficial
+	IssueOfficial
+	ReadOfficial // one row for all unread documents
+	RecoverText  // of a refused command
+	ReadRestoreReport
+	ReadAuditAlert
+	AcceptUnitDraft
+	ApproveExport
+	SetUpOffice
+	JoinRoom
+	// KindCount is the number of kinds.
+	KindCount
+)
+
+// Row is one step that waits for the user.
+type Row struct {
+	Kind Kind
+	// Title names the subject, and Source where it comes from. Title is empty if it needs a translation.
+	Title, Source string
+	Due           time.Time // zero if there is no deadline
+	IsLate, IsNew bool
+	More          int // the number of additional entries that this row summarises
+
+	// The target. Each kind sets the fields that it needs. Meeting may be the ID of a poll.
+	Meeting  string
+	Item     meeting.ItemID
+	Vote     meeting.VoteID
+	Task     task.ID
+	Document meeting.DocumentID
+	Official officialdocs.InboxEntry
+	Room     string
+	Refused  drafts.RefusedText
+}
+
+// Sources holds the view models of one user.
+type Sources struct {
+	Meetings    agenda.MeetingsView
+	Updates     []agenda.ReadingListEntry
+	Polls       []consultations.Row
+	Submissions []desk.SubmissionDueRow
+	Tasks       tasks.Board
+	Official    []officialdocs.InboxEntry
+	Unread      []officialdocs.InboxEntry
+	Refused     []drafts.RefusedText
+}
+
+// Build returns the rows: those about lost work first, then late ones, then by due date, then those without one. Equal rows keep their order.
+func Build(s Sources) []Row {
+	rows := slices.Concat(s.roleRows(), s.officialRows(), s.pollRows(), s.meetingRows(), s.submissionRows(), s.taskRows(), s.updateRows())
+	rank := func(r Row) int { return slices.Index([]bool{r.IsLate, !r.Due.IsZero(), true}, true) }
+	slices.SortStableFunc(rows, func(a, b Row) int { return cmp.Or(rank(a)-rank(b), a.Due.Compare(b.Due)) })
+	return append(s.lossRows(), rows...)
+}
+
+// lossRows returns the rows about work that the server refused or lost in a restore.
+func (s Sources) lossRows() (out []Row) {
+	if st := s.Meetings.Status; st.ResentNotes > 0 || st.LostTitles != "" || !st.RestoredTo.IsZero() {
+		out = append(out, Row{Kind: ReadRestoreReport})
+	}
+	for _, t := range s.Refused {
+		firstLine, _, _ := strings.Cut(t.Text, "\n")
+		out = append(out, Row{Kind: RecoverText, Title: firstLine, Refused: t})
+	}
+	return out
+}
+
+func (s Sources) roleRows() (out []Row) {
+	if m := s.Meetings.Maintenance; (m.AuditAlert || m.PINGuessing) && s.Meetings.Me.Has(roster.Auditor) {
+		out = append(out, Row{Kind: ReadAuditAlert, IsNew: true})
+	}
+	if s.Meetings.UnitInvitations > 0 {
+		out = append(out, Row{Kind: NameAttendees})
+	}
+	if s.Meetings.NeedsSetup {
+		out = append(out, Row{Kind: SetUpOffice})
+	}
+	if s.Meetings.ExportRequests > 0 {
+		out = append(out, Row{Kind: ApproveExport})
+	}
+	for _, r := range s.Meetings.RoomRequests {
+		out = append(out, Row{Kind: JoinRoom, Title: r.Name, Room: r.Room})
+	}
+	return out
+}
+
+var kindByStep = map[official.Step]Kind{
+	official.StepSubmit: SubmitOfficial, official.StepComment: CommentOnOfficial, official.StepApprove: ApproveOfficial,
+	official.StepSign: SignOfficial, official.StepNumber: NumberOfficial, official.StepSeal: SealOfficial,
+	official.StepScan: ScanOfficial, official.StepIssue: IssueOfficial,
+}
+
+func (s Sources) officialRows() (out []Row) {
+	for _, e := range s.Official {
+		if kind, ok := kindByStep[e.Step]; ok {
+			out = append(out, Row{Kind: kind, Source: e.MeetingTitle, Due: e.CommentsUntil, Official: e})
+		}
+	}
+	last := map[Kind]int{SignOfficial: 1} // the signer may have to wait for the paper
+	slices.SortStableFunc(out, func(a, b Row) int { return last[a.Kind] - last[b.Kind] })
+	return out
+}
+
+var kindByStage = map[meeting.ConsultationStage]Kind{
+	meeting.StageOpen: AnswerPoll, meeting.StageSubmitted: ApprovePoll, meeting.StageReturned: CorrectPoll,
+}
+
+func (s Sources) pollRows() (out []Row) {
+	for _, p := range s.Polls {
+		if p.NeedsAction {
+			out = append(out, Row{Kind: kindByStage[meeting.ConsultationStage(p.Stage)], Title: p.Title, Due: p.Deadline, Meeting: p.ID})
+		}
+	}
+	return out
+}
+
+func (s Sources) meetingRows() (out []Row) {
+	for _, m := range slices.Concat(s.Meetings.Running, s.Meetings.Upcoming) {
+		if m.Invitation.NeedsAnswer() && !agenda.IsSittingInProgress(m.Phase) {
+			row := Row{Kind: AnswerInvitation, Title: m.Title, Source: datefmt.TimeAndDate(m.Starts.Local()), Meeting: m.ID}
+			if m.WasMoved {
+				row.Kind = AnswerAgain
+			}
+			if !m.Starts.Before(s.Meetings.Today) { // an adjourned meeting may have no new date yet
+				row.Due = m.Starts
+			}
+			out = append(out, row)
+		}
+		if m.IsUnitDraft && s.Meetings.CanCreate && m.IsInCurrentRoom() {
+			out = append(out, Row{Kind: AcceptUnitDraft, Title: m.Title, Meeting: m.ID})
+		}
+		for _, v := range m.PendingOpinions {
+			out = append(out, Row{Kind: GiveOpinion, Title: v.Question, Source: m.Title, Due: v.Deadline,
+				Meeting: m.ID, Item: v.Item, Vote: v.Vote})
+		}
+	}
+	return out
+}
+
+func (s Sources) submissionRows() (out []Row) {
+	for _, r := range s.Submissions {
+		if r.Awaited {
+			out = append(out, Row{Kind: SubmitDocuments, Title: r.Title, Source: r.MeetingTitle, Due: endOfDay(r.Due), IsLate: r.Overdue,
+				Meeting: r.Meeting, Item: meeting.ItemID(r.Item)})
+		}
+	}
+	return out
+}
+
+func (s Sources) taskRows() (out []Row) {
+	for _, list := range [][]tasks.TaskRow{s.Tasks.AssignedToUser, s.Tasks.AssignedByUser} {
+		for i := range list {
+			if t := &list[i]; t.NeedsAction || wasJustReturned(t) || needsReport(t, s.Meetings.Today) {
+				out = append(out, taskRow(t))
+			}
+		}
+	}
+	return out
+}
+
+// needsReport reports whether the user's task is due or late, and they have neither reported today nor asked for more time.
+func needsReport(t *tasks.TaskRow, today time.Time) bool {
+	isDue := t.Overdue || t.Due != "" && t.DaysFromDeadline == 0
+	return isDue && t.IsAssignee && !t.IsFinished() && t.State != task.Submitted && t.Extension.IsZero() &&
+		!slices.ContainsFunc(t.Steps, func(s task.HistoryStep) bool {
+			return s.Kind == task.Reported{}.Kind() && s.By == t.Assignee.Person && !s.At.Before(today)
+		})
+}
+
+func taskRow(t *tasks.TaskRow) Row {
+	row := Row{Kind: DecideOnTask, Source: t.Assignee.Name, Due: endOfDay(t.Due), IsLate: t.Overdue, IsNew: t.HasUnseenChange, Task: t.ID}
+	row.Title, _, _ = strings.Cut(t.Description, "\n")
+	switch {
+	case wasJustReturned(t):
+		row.Kind, row.Source = ReworkTask, t.Assigner.Name
+	case !t.NeedsAction:
+		row.Kind, row.Source = ReportOnTask, t.Assigner.Name
+	case t.IsAssignee && t.State == task.Open:
+		row.Kind, row.Source = AcceptTask, t.Assigner.Name
+	case t.IsApprover && t.State == task.Submitted:
+		row.Kind, row.Due = ConfirmTask, time.Time{} // the deadline was the assignee's
+	}
+	return row
+}
+
+func (s Sources) updateRows() (out []Row) {
+	if len(s.Unread) > 0 {
+		out = append(out, Row{Kind: ReadOfficial, Source: s.Unread[0].MeetingTitle, IsNew: true, Official: s.Unread[0], More: len(s.Unread) - 1})
+	}
+	for _, e := range s.Updates {
+		row := Row{Kind: ReadDocument, Title: e.Document.Title, Source: e.MeetingTitle, IsNew: true,
+			Meeting: e.MeetingID, Item: e.Item, Document: e.Document.ID}
+		switch e.Kind {
+		case agenda.UpdateKindSchedule:
+			row.Kind, row.Title, row.Source = ReadSchedule, e.MeetingTitle, datefmt.TimeAndDate(e.Starts.Local())
+		case agenda.UpdateKindItem:
+			row.Kind, row.Title = ReadItem, e.ItemTitle
+		case agenda.UpdateKindVersion:
+			row.Kind = ReadVersion
+		}
+		if row.Title != "" && !e.Document.IsWithdrawn() { // an item has no title outside its audience
+			out = append(out, row)
+		}
+	}
+	return out
+}
+
+// endOfDay returns the last second of a local day in the form 2006-01-02, or zero for "".
+func endOfDay(day string) time.Time {
+	t, _ := time.ParseInLocation(time.DateTime, day+" 23:59:59", time.Local)
+	return t
+}
+
+// wasJustReturned reports whether the latest step sent the user's result back.
+func wasJustReturned(t *tasks.TaskRow) bool {
+	return t.IsAssignee && len(t.Steps) > 0 && t.Steps[len(t.Steps)-1].Kind == task.Returned{}.Kind()
+}

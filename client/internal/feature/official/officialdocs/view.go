@@ -1,0 +1,334 @@
+package officialdocs
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/protocol"
+)
+
+// Target identifies the version and the file that the user saw when choosing an action. The server refuses the action
+// if that is no longer the current file.
+type Target struct {
+	Meeting string
+	Ref     meeting.OfficialRef
+	Version int    // 1 for a document that was never submitted
+	Hash    string // of the version's latest file; empty while the version is a draft
+}
+
+// Row is one version of a document, and the user's next step.
+type Row struct {
+	Target
+	// ItemNumber and ItemTitle are set for a document about a restricted item.
+	ItemNumber, ItemTitle string
+	// Subject distinguishes several documents of a kind.
+	Subject string
+	// IsGenerated is true if the text comes from the record of the meeting, and can be edited.
+	IsGenerated bool
+	State       official.State // empty if the document was never submitted
+	Step        official.Step
+	// Number is the printed number, such as "07/BB-UBND", and Date is the document's date. Both are zero until it is
+	// numbered.
+	Number string
+	Date   time.Time
+	// CommentsUntil is the deadline for comments while the version accepts them, and otherwise zero.
+	CommentsUntil time.Time
+	Returned      bool
+	// IsDue is true, in the result of BuildRows, for a document that is on its way or that the meeting needs, until it is issued.
+	IsDue    bool
+	FileName string
+	// IsSigned means that an approved document lacks at most its number and seal.
+	IsSigned bool
+}
+
+// NeedsResubmission reports whether the user must submit the document again, because its text has changed.
+func (r Row) NeedsResubmission() bool {
+	return r.State == official.Submitted && r.Step == official.StepSubmit
+}
+
+// Milestone records who took a step, and when. It is zero until the step is taken.
+type Milestone struct {
+	Name string
+	At   time.Time
+}
+
+// Remark is a comment on the shown version, or the reason for returning or starting it.
+type Remark struct {
+	Milestone
+	Purpose official.RemarkPurpose
+	Text    string
+}
+
+// View is the view model of one document.
+type View struct {
+	Status       agenda.Status
+	MeetingTitle string
+	// Loaded is false until the device has the meeting. Visible is false if the document has nothing for the user.
+	Loaded, Visible bool
+	// IsExternal is true if the user takes no part in the meeting.
+	IsExternal bool
+	// Row is the newest version for a secretary or a chair. For others it is the version that they are asked to
+	// comment on, or else the one in force.
+	Row
+	// OtherVersions lists the other approved versions that the user may read, newest first.
+	OtherVersions []Row
+	Viewer        official.Viewer
+
+	Submitted, Approved, Issued Milestone
+	Signatures                  []official.Signature
+	MissingSignatures           []official.SignerRole
+	Signers                     official.Signers
+	HasScan                     bool
+	// LacksTimestamp, LacksValidationData and Extension are as in official.Version.
+	LacksTimestamp, LacksValidationData bool
+	Extension                           official.Extension
+	// ScanPages and ApprovedPages count the pages of the scan, if any, and of the file that it must show.
+	ScanPages, ApprovedPages int
+	// OpenConclusions lists the discussed items whose conclusion is missing or not approved, while the text can change.
+	// It is set only for secretaries and chairs, and only for documents that print conclusions.
+	OpenConclusions []agenda.ItemRow
+	// LacksQuorumAtOpening is true while the minutes can change, if by the roll call a sitting reached its quorum only after it opened.
+	LacksQuorumAtOpening bool
+	Settings             official.Settings
+	// IsRescheduled is true for an approved invitation if the meeting's time or place has changed since.
+	IsRescheduled bool
+	// TellersSign is true for the protocol of a manual count with tellers, who can sign only on paper.
+	TellersSign bool
+	// IssuerName is the name of the unit whose seal the document needs.
+	IssuerName string
+	// Issuing holds the issuer, signer and recipients of the approved file, or else of the next submission.
+	Issuing org.Issuing
+	// RequiredIssuer is the only unit that may issue a resolution. It is "" for other documents.
+	RequiredIssuer       org.UnitID
+	withUnconfirmedSeats []string // see resultsWithUnconfirmedSeats
+	// IssuerProblem says why a resolution cannot be issued as it is, or is "".
+	IssuerProblem meeting.Code
+	// AdoptedVersion is the number of the draft's version that a resolution consists of, or 0.
+	AdoptedVersion int
+
+	// MainActions are the ways to take the next step, the usual one first. OtherActions are also allowed.
+	MainActions, OtherActions []Action
+	// SignerRole is the role in which ActionSign signs.
+	SignerRole official.SignerRole
+	// InSync is false while the device is offline or has unanswered commands. Actions that need the server must wait:
+	// otherwise a submission could miss a conclusion that the user has just saved.
+	InSync bool
+
+	// The remaining fields come from the server, and are zero until it has answered. StatusErrorCode is set if the
+	// request failed. Remarks are newest first. See protocol.OfficialStatus for the others.
+	Remarks           []Remark
+	Outdated, CanMail bool
+	// ChangedSinceApproval takes the place of Outdated once the version is approved.
+	ChangedSinceApproval bool
+	NextSerial           int
+	UnknownSerialYear    int
+	StatedSerial         protocol.LastSerial
+	Blanks               []string
+	Source               protocol.UploadResponse
+	HasTemplate          bool
+	Addressees           []protocol.Addressee
+	StatusErrorCode      string
+	// Marks are the chair's annotations on the returned file, whose hash is MarkedHash. Both are empty after the next submission.
+	Marks      []ink.Stroke
+	MarkedHash string
+
+	absentSpeakers, omittedAssignees, skippedItems, passedBelowHalf, changedFigures, itemsWithoutDraft []string // names and numbers, for Warnings
+	usesPaper                                                                                          bool     // tellers sign it, or another document of the meeting was signed on paper
+}
+
+// BuildRows returns the documents that the user prepares, approves, is asked to comment on, or may read, in the order
+// of meeting.State.OfficialRefs.
+func BuildRows(c agenda.MeetingContext) (out []Row) {
+	for _, ref := range c.State.OfficialRefs() {
+		v, visible := shownVersion(c, ref)
+		if !visible {
+			continue
+		}
+		row, item := buildRow(c, ref, v), c.State.Items[ref.Item]
+		if ref.Item != "" && row.State == "" && row.Step == official.StepSubmit && !item.WasDiscussed() {
+			row.Step = official.StepNone // an item that was never discussed needs no minutes of its own
+		}
+		row.IsDue = row.State != official.Issued && row.Step != official.StepNone && row.Step != official.StepRead &&
+			(row.State != "" || c.State.NeedsOfficial(ref))
+		out = append(out, row)
+	}
+	return out
+}
+
+// shownVersion returns the version that View.Row describes.
+func shownVersion(c agenda.MeetingContext, ref meeting.OfficialRef) (v official.Version, visible bool) {
+	doc, viewer := c.State.OfficialDocument(ref), c.State.OfficialViewer(c.Me, ref)
+	if viewer.IsSecretary || viewer.IsChair || viewer.Signs(doc.Latest()) || viewer.IsMember && doc.Latest().AcceptsComments(c.CalendarTime()) {
+		return doc.Latest(), true
+	}
+	v, _ = doc.InForce()
+	return v, viewer.Receives(v)
+}
+
+func buildRow(c agenda.MeetingContext, ref meeting.OfficialRef, v official.Version) Row {
+	row := Row{Target: Target{Meeting: c.ID, Ref: ref, Version: max(v.Version, 1)}, State: v.State, Step: c.State.NextOfficialStep(c.Me, ref, c.Now),
+		Number: v.NumberText(), Date: v.Number.Day(), Returned: !v.Returned.At.IsZero(), FileName: protocol.OfficialFileName(c.State, meeting.OfficialVersion{Ref: ref, Version: v})}
+	if v.State != official.Draft { // a returned file no longer matches the text
+		row.Hash = v.LatestFile().Hash
+	}
+	row.IsSigned = v.State == official.Approved && !slices.ContainsFunc(v.MissingSignatures(ref.Type), func(r official.SignerRole) bool { return r != official.Seal })
+	_, _, isAdopted := c.State.AdoptedText(ref)
+	row.Subject = c.State.OfficialSubject(ref, v)
+	row.IsGenerated = !isAdopted && !ref.IsAdded() && c.State.OfficialDocument(ref).Settings.Source.Hash == ""
+	if v.AcceptsComments(c.CalendarTime()) {
+		row.CommentsUntil = v.CommentsUntil
+	}
+	if ref.Item != "" {
+		row.ItemNumber, row.ItemTitle = c.State.ItemNumber(ref.Item), c.State.ItemDetails(ref.Item).Title
+	}
+	return row
+}
+
+// BuildView returns the view of a document. status is the server's last answer about it, or zero.
+func BuildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol.OfficialStatus) View {
+	notice, title, isReceived := receivedNotice(c, ref)
+	if !isReceived || len(status.Document.Versions) == 0 {
+		return buildView(c, ref, status)
+	}
+	// The device does not get the meeting, so the server's answer takes its place.
+	c.State = meeting.State{Description: meeting.Description{Title: title}, Phase: meeting.Closed, Official: official.Documents{status.Document}}
+	out := buildView(c, ref, status)
+	out.Step, out.Subject, out.IsExternal = status.Step, notice.Subject, true
+	out.MainActions, out.OtherActions = out.actions(false)
+	return out
+}
+
+func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol.OfficialStatus) View {
+	out := View{Status: agenda.SyncStatusOf(c.View), MeetingTitle: c.State.Title, Loaded: c.State.Exists(), InSync: isInSync(c.View)}
+	v, visible := shownVersion(c, ref)
+	if out.Ref = ref; !visible {
+		return out
+	}
+	milestone := func(a official.Action) Milestone { return Milestone{c.PersonName(a.By), a.At} }
+	out.Visible, out.Row, out.Viewer = true, buildRow(c, ref, v), c.State.OfficialViewer(c.Me, ref)
+	out.Approved, out.Issued = milestone(v.Approved), milestone(v.Issued)
+	if v.State != official.Draft {
+		out.Submitted = milestone(v.Submitted)
+	}
+	out.MissingSignatures, out.Signers, out.HasScan = v.MissingSignatures(ref.Type), v.Signers, v.Scan.Hash != ""
+	out.LacksTimestamp, out.LacksValidationData, out.Extension = v.LacksTimestamp(), v.LacksValidationData(), v.Extension
+	out.ScanPages, out.ApprovedPages = v.Scan.Pages, v.File.Pages
+	for _, r := range v.Revisions {
+		out.Signatures = append(out.Signatures, r.Signatures...)
+	}
+	for _, other := range slices.Backward(c.State.OfficialDocument(ref).Versions) {
+		if other.Version != v.Version && other.IsFrozen() && out.Viewer.MayRead(other) {
+			row := buildRow(c, ref, other)
+			row.Step = official.StepNone
+			out.OtherVersions = append(out.OtherVersions, row)
+		}
+	}
+	for _, r := range slices.Backward(status.Remarks) {
+		if r.Version == v.Version && r.Purpose != official.ReturnMarks {
+			out.Remarks = append(out.Remarks, Remark{milestone(r.Action), r.Purpose, r.Text})
+		}
+	}
+	out.Marks, out.MarkedHash = marksOn(v, status)
+	out.markOutdated(status.Outdated && status.Document.Latest().File == v.File, c.State.AcceptsOfficialSubmission(ref))
+	out.UnknownSerialYear, out.StatedSerial = status.UnknownSerialYear, status.StatedSerial
+	out.NextSerial, out.CanMail, out.Blanks, out.HasTemplate = status.NextSerial, status.Mail, status.Blanks, status.HasTemplate
+	out.Addressees, out.Source = status.Addressees, status.Source
+	_, adopted, _ := c.State.AdoptedText(ref)
+	out.Settings, out.AdoptedVersion = c.State.OfficialDocument(ref).Settings, adopted.Number
+	out.Issuing = c.State.OfficialIssuing(ref, c.View.Roster, org.DateOf(c.Now))
+	if (out.Viewer.IsSecretary || out.Viewer.IsChair) && !v.IsFrozen() && out.IsGenerated {
+		out.OpenConclusions, out.LacksQuorumAtOpening = openConclusions(c, ref), reachedQuorumLate(c.State, ref)
+	}
+	out.fillWarnings(c, v)
+	out.omittedAssignees, out.skippedItems = status.OmittedAssignees, status.SkippedItems
+	if v.State != official.Draft && status.Document.Latest().File == v.File {
+		out.changedFigures = status.ChangedFigures
+	}
+	out.SignerRole, out.TellersSign = out.signerRole(v), tellersSign(c.State, ref)
+	out.usesPaper = out.TellersSign || slices.ContainsFunc(c.State.Official, hasScan)
+	out.MainActions, out.OtherActions = out.actions(c.State.AcceptsOfficialSubmission(ref))
+	return out
+}
+
+func (v *View) markOutdated(isOutdated, acceptsSubmission bool) {
+	v.Outdated = isOutdated && v.State == official.Submitted
+	v.ChangedSinceApproval = isOutdated && (v.State == official.Approved || v.State == official.Issued && acceptsSubmission)
+	if v.Outdated && v.Viewer.IsSecretary {
+		v.Step = official.StepSubmit
+	}
+}
+
+func tellersSign(s meeting.State, ref meeting.OfficialRef) bool {
+	item, id, _ := ref.Vote()
+	v, _ := s.Contents[item].FindVote(id)
+	return ref.Type == official.VoteProtocol && v.Cause == meeting.ClosedByManualTally && len(v.Tellers) > 0
+}
+
+func hasScan(d official.Document) bool { return d.Latest().Scan.Hash != "" }
+
+func reachedQuorumLate(s meeting.State, ref meeting.OfficialRef) bool {
+	if ref != (meeting.OfficialRef{Type: official.Minutes}) {
+		return false
+	}
+	for n, sitting := range s.Sittings {
+		atOpening, attended := 0, 0
+		for who, a := range s.AttendanceAt(n + 1) {
+			if s.People[who].Member && a.InRoom {
+				if attended++; a.AtOpening {
+					atOpening++
+				}
+			}
+		}
+		if atOpening < sitting.Quorum.Needed && attended >= sitting.Quorum.Needed {
+			return true
+		}
+	}
+	return false
+}
+
+func openConclusions(c agenda.MeetingContext, ref meeting.OfficialRef) (out []agenda.ItemRow) {
+	for _, id := range c.State.ItemsConcludedIn(ref) {
+		row := c.BuildItemRow(id)
+		isDecided := slices.ContainsFunc(row.Votes, func(v agenda.ItemVote) bool { return v.ResultAnnounced })
+		_, parentRevision := c.State.Contents[row.Parent].Conclusion() // it covers the sub-items
+		needsOne := row.State == meeting.Done && row.Kind != meeting.ItemOther && !isDecided && parentRevision == 0 && !c.State.IsBareHeading(id)
+		if row.Conclusion.ApprovedAt.IsZero() && (row.Conclusion.Text != "" || needsOne) {
+			out = append(out, agenda.ItemRow{ID: id, Number: row.Number, Title: row.Title, Conclusion: row.Conclusion})
+		}
+	}
+	return out
+}
+
+// UnapprovedItemNumbers lists the items of OpenConclusions whose conclusion is written but not approved.
+func (v View) UnapprovedItemNumbers() (out []string) {
+	for _, i := range v.OpenConclusions {
+		if i.Conclusion.Text != "" {
+			out = append(out, i.Number)
+		}
+	}
+	return out
+}
+
+// marksOn returns the marks of a returned version and their file, unless the status is about an earlier submission.
+func marksOn(v official.Version, status protocol.OfficialStatus) (marks []ink.Stroke, hash string) {
+	for _, r := range status.Remarks {
+		if len(r.Marks) > 0 && v.State == official.Draft && r.Version == v.Version && status.Document.Latest().File == v.File {
+			marks, hash = append(marks, r.Marks...), v.File.Hash
+		}
+	}
+	return marks, hash
+}
+
+// MarkedPages returns the pages that have Marks, in order.
+func (v View) MarkedPages() (pages []int) {
+	for _, s := range v.Marks {
+		pages = append(pages, s.Page)
+	}
+	slices.Sort(pages)
+	return slices.Compact(pages)
+}

@@ -1,0 +1,183 @@
+package roomadmin
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"fyne.io/fyne/v2"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/admin/section"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/roster"
+)
+
+// pastePage turns a pasted table into people. The user can correct the preview before adding them.
+type pastePage struct {
+	*Pages
+	entry     *fynewidget.Entry
+	preview   *table.Table
+	list      *pane.Component // only tracks the preview's model
+	addButton *widget.Button
+	skipped   *widget.Text
+	object    fyne.CanvasObject
+	rows      []importRow
+	// The user's decisions: whom a row names, by importRow.key, and which rows they have ticked or unticked, by index.
+	choices map[string]roster.PersonID
+	ticks   map[int]bool
+}
+
+// OpenPeopleImportPage opens the page for pasting a table of people, with a live preview.
+func (rp *Pages) OpenPeopleImportPage() {
+	p := &pastePage{Pages: rp, entry: fynewidget.NewMultiLineEntry(), list: pane.NewComponent(), addButton: widget.NewButton("", widget.ButtonFilled, nil).WithIcon(icons.Plus),
+		skipped: widget.NewText("", widget.StyleSecondary),
+		choices: map[string]roster.PersonID{}, ticks: map[int]bool{}}
+	p.entry.SetMinRowsVisible(3)
+	p.entry.Wrapping, p.entry.OnChanged = fyne.TextWrapOff, func(string) { clear(p.ticks); p.refresh() }
+	p.preview = table.New(section.Whole("desk.column_name", 180, 1), section.Column("desk.column_position", 180, 2),
+		table.Column{Title: i18n.T("roster.order"), Width: 80, WideOnly: true}, section.Column("desk.column_contact", 180, 2),
+		section.Whole("desk.column_notes", 180, 2))
+	p.preview.OnSelectionChanged = p.readTicks
+	buttons := []fyne.CanvasObject{p.skipped, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, rp.host.Back), p.addButton}
+	p.object = pane.ActionLayout(i18n.T("desk.paste_people"), rp.host.Back, buttons, widget.Column(4, section.Note(i18n.T("desk.paste_help")), p.entry), p.preview)
+	p.refresh()
+	rp.host.Stack.Push(pane.Page{Object: p.object, InitialFocus: p.entry, Refresh: p.refresh})
+	// Take a table from the clipboard only if it has a header, because any text parses as a list of names.
+	if copied := readSheet(input.ClipboardText()); copied.hasHeader && len(copied.rows) > 0 {
+		p.entry.SetText(input.ClipboardText())
+		p.entry.TypedShortcut(&fyne.ShortcutSelectAll{}) // pasting again replaces it
+	}
+}
+
+func (p *pastePage) isTicked(n int) bool {
+	isTicked, isDecided := p.ticks[n]
+	return p.rows[n].errorTranslationKey == "" && (isTicked || !isDecided && !p.rows[n].isDoubtful)
+}
+
+func (p *pastePage) readTicks() {
+	selected := map[string]bool{}
+	for _, id := range p.preview.Selection() {
+		selected[id] = true
+	}
+	for n, r := range p.rows {
+		if r.errorTranslationKey == "" {
+			p.ticks[n] = selected[strconv.Itoa(n)]
+		}
+	}
+	p.refresh()
+}
+
+func (p *pastePage) refresh() bool {
+	p.rows = parseTable(p.entry.Text, p.roster(), p.choices)
+	changed := p.list.RebuildIfChanged(p.rows, func() fyne.CanvasObject {
+		p.preview.SetRows(previewRows(p.rows, func(row string, who roster.PersonID) { p.choices[row] = who; p.refresh() }))
+		p.preview.Hidden = len(p.rows) == 0
+		return nil
+	})
+	var ticked []importRow
+	var ids []string
+	for n, r := range p.rows {
+		if p.isTicked(n) {
+			ticked, ids = append(ticked, r), append(ids, strconv.Itoa(n))
+		}
+	}
+	if !slices.Equal(ids, p.preview.Selection()) {
+		p.preview.SetSelection(ids...)
+	}
+	if p.updateButton(ticked) || changed {
+		p.object.Refresh()
+	}
+	return true
+}
+
+// updateButton reports whether a text has changed.
+func (p *pastePage) updateButton(ticked []importRow) bool {
+	label, skipped := i18n.N("desk.paste_add", len(ticked)-countUpdates(ticked)), ""
+	if n := countUpdates(ticked); n > 0 && n == len(ticked) {
+		label = i18n.N("desk.paste_reach", n)
+	}
+	if n := len(p.rows) - len(ticked); n > 0 {
+		skipped = i18n.T("desk.paste_skipped", i18n.FormatNumber(n))
+	}
+	changed := label != p.addButton.Label() || skipped != p.skipped.Text()
+	p.addButton.OnTapped = func() { p.confirmAndImport(label, ticked) }
+	p.addButton.SetLabel(label)
+	p.addButton.SetEnabled(len(ticked) > 0)
+	p.skipped.SetText(skipped)
+	return changed
+}
+
+// confirmAndImport asks first if a namesake, for whom the user has not chosen, would be left out.
+func (p *pastePage) confirmAndImport(label string, ticked []importRow) {
+	run := func() {
+		p.host.Back()
+		p.importPeople(ticked)
+	}
+	at := slices.IndexFunc(p.rows, func(r importRow) bool { return r.errorTranslationKey == "desk.paste_choose" })
+	if at < 0 {
+		run()
+		return
+	}
+	p.host.Confirm(widget.Confirmation{Title: i18n.T("desk.paste_unchosen", p.rows[at].person.Name), HelpText: i18n.T("desk.paste_unchosen_help"),
+		YesLabel: label, NoLabel: i18n.T("common.back")}, run)
+}
+
+// countUpdates returns the number of imported rows that describe people already on the roster.
+func countUpdates(rows []importRow) (n int) {
+	for _, r := range rows {
+		if r.person.ID != "" {
+			n++
+		}
+	}
+	return n
+}
+
+// previewRows shows the rows parsed from a pasted table, with what will happen to each.
+func previewRows(rows []importRow, choose func(row string, who roster.PersonID)) (out []table.Row) {
+	for n, r := range rows {
+		note := table.Cell{}
+		switch {
+		case r.errorTranslationKey != "":
+			note = table.Cell{Text: i18n.T(r.errorTranslationKey), Color: theme.NoticeColor, Icon: icons.TriangleAlert}
+		case r.unitOfGroup != "":
+			note = table.Cell{Text: i18n.T("desk.paste_unit"), Color: theme.SecondaryTextColor}
+		case r.isDoubtful:
+			note = table.Cell{Text: i18n.T("desk.paste_not_a_person"), Color: theme.SecondaryTextColor}
+		case r.unreadContact != "":
+			note = table.Cell{Text: i18n.T("desk.paste_contact", display.Truncate(r.unreadContact, 40)), Color: theme.NoticeColor}
+		case r.person.ID != "":
+			note = table.Cell{Text: i18n.T("desk.paste_contact_new"), Color: theme.AccentColor}
+		case r.hasUnitFromAbove:
+			note = table.Cell{Text: i18n.T("desk.paste_unit_above"), Color: theme.SecondaryTextColor}
+		}
+		order := i18n.FormatNumber(r.person.Order)
+		if r.isDoubtful {
+			order = ""
+		}
+		out = append(out, table.Row{ID: strconv.Itoa(n), Cells: []table.Cell{{Text: r.person.Honorific.Before(r.person.Name)},
+			{Text: r.person.FullPosition()}, {Text: order}, {Text: i18n.JoinWithDots(r.contact.Mail, r.contact.Phone)},
+			withCandidates(note, r, choose)}})
+	}
+	return out
+}
+
+// withCandidates makes a row's note the choice between the people whom the row may name, and a new namesake.
+func withCandidates(note table.Cell, r importRow, choose func(row string, who roster.PersonID)) table.Cell {
+	if len(r.candidates) == 0 {
+		return note
+	}
+	people := append(slices.Clone(r.candidates), roster.Person{ID: namesake, Name: i18n.T("desk.paste_namesake")})
+	for _, p := range people {
+		note.Options, note.OptionDetails = append(note.Options, p.Name), append(note.OptionDetails, p.FullPosition())
+	}
+	note.Text, note.OnChoose = cmp.Or(note.Text, i18n.T("desk.paste_namesake")), func(i int) { choose(r.key, people[i].ID) }
+	return note
+}

@@ -1,0 +1,229 @@
+package roomadmin
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/admin/section"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// undoStep is an undoable change to the room's roster, suggestion lists or name. Undoing or redoing it needs a server
+// response. The undo and redo functions therefore report their result later, through a done callback that may run on
+// any goroutine.
+type undoStep struct {
+	description string
+	undo, redo  func(done func(error))
+}
+
+// undoHistory is the undo history of room changes since the screen was opened, oldest first.
+type undoHistory struct {
+	host                 *pane.Host
+	undoStack, redoStack []*undoStep
+	requestPending       bool   // an undo or redo is in flight; further ones are ignored
+	footerMessage        string // shown in the footer of room pages
+	lastErr              error  // error of the last failed action
+	latestMessageNumber  int    // stops an old timer from clearing a newer notice
+}
+
+// record adds a step to the history and shows its description.
+func (r *undoHistory) record(s *undoStep) *undoStep {
+	r.undoStack = append(r.undoStack, s)
+	r.undoStack = r.undoStack[max(0, len(r.undoStack)-pane.MaxUndoSteps):]
+	r.redoStack = nil
+	r.setNotice(s.description, nil)
+	return s
+}
+
+// isNextToUndo reports whether s is the next step to undo.
+func (r *undoHistory) isNextToUndo(s *undoStep) bool {
+	return s != nil && len(r.undoStack) > 0 && r.undoStack[len(r.undoStack)-1] == s
+}
+
+func (r *undoHistory) setNotice(message string, err error) {
+	r.footerMessage, r.lastErr = message, err
+	r.latestMessageNumber++
+	seq := r.latestMessageNumber
+	time.AfterFunc(pane.NoticeDuration, func() {
+		r.host.Lifecycle.RunOnMainThread(func() {
+			if r.latestMessageNumber == seq {
+				r.footerMessage, r.lastErr = "", nil
+				r.host.Refresh()
+			}
+		})
+	})
+}
+
+func (r *undoHistory) undo() {
+	n := len(r.undoStack)
+	if n == 0 || r.requestPending {
+		return
+	}
+	s := r.undoStack[n-1]
+	r.runRequest(s.undo, func(err error) {
+		if err != nil {
+			r.setNotice(i18n.T("desk.undo_not", s.description), err)
+			return
+		}
+		r.undoStack = r.undoStack[:n-1]
+		r.redoStack = append(r.redoStack, s)
+		r.setNotice(i18n.T("desk.undone", s.description), nil)
+	})
+}
+
+func (r *undoHistory) redo() {
+	n := len(r.redoStack)
+	if n == 0 || r.requestPending {
+		return
+	}
+	s := r.redoStack[n-1]
+	r.runRequest(s.redo, func(err error) {
+		if err != nil {
+			r.setNotice("", err)
+			return
+		}
+		r.redoStack = r.redoStack[:n-1]
+		r.undoStack = append(r.undoStack, s)
+		r.setNotice(s.description, nil)
+	})
+}
+
+func (r *undoHistory) runRequest(do func(done func(error)), then func(error)) {
+	r.requestPending = true
+	do(r.host.Lifecycle.MainThreadCallback(func(err error) {
+		r.requestPending = false
+		then(err)
+		r.host.Refresh()
+	}))
+}
+
+// showRefusal shows an error, unless it is nil.
+func (r *undoHistory) showRefusal(err error) {
+	if err != nil {
+		r.setNotice("", err)
+	}
+}
+
+// footerModel returns the data that banners displays.
+func (r *undoHistory) footerModel() any {
+	return []any{r.footerMessage, device.ErrorCode(r.lastErr), r.buttonsModel()}
+}
+
+func (r *undoHistory) buttonsModel() any { return []any{len(r.undoStack) > 0, len(r.redoStack) > 0} }
+
+// buttons returns the undo and redo buttons that currently apply.
+func (r *undoHistory) buttons() (out []fyne.CanvasObject) {
+	if len(r.undoStack) > 0 {
+		out = append(out, widget.NewIconButton(icons.Undo2, i18n.T("common.undo"), r.undo).WithLabelBeside().Repeating())
+	}
+	if len(r.redoStack) > 0 {
+		out = append(out, widget.NewIconButton(icons.Redo2, i18n.T("common.redo"), r.redo).WithLabelBeside().Repeating())
+	}
+	return out
+}
+
+// banners returns up to two banners. One shows the error of the last refused change. The other describes the last step
+// and has a button to undo or redo it.
+func (r *undoHistory) banners() (out []fyne.CanvasObject) {
+	if r.lastErr != nil {
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(r.lastErr), "", nil))
+	}
+	if r.footerMessage == "" {
+		return out
+	}
+	action, do := "", func() {}
+	if n := len(r.undoStack); n > 0 && r.footerMessage == r.undoStack[n-1].description {
+		action, do = i18n.T("common.undo"), r.undo
+	} else if n := len(r.redoStack); n > 0 && r.footerMessage == i18n.T("desk.undone", r.redoStack[n-1].description) {
+		action, do = i18n.T("common.redo"), r.redo
+	}
+	kind := widget.BannerSuccess
+	if r.lastErr != nil { // undo failed, so the message is a warning
+		kind = widget.BannerNotice
+	}
+	return append(out, widget.NewBanner(kind, r.footerMessage, action, do))
+}
+
+// withHistory adds the banners and the shortcuts of the room's undo history to a view.
+func (rp *Pages) withHistory(view *section.View) *section.View {
+	view.Undo, view.Redo = rp.history.undo, rp.history.redo
+	return view.WithNotices(rp.history.footerModel, rp.history.banners)
+}
+
+// pushPanel is like pane.Host.PushPanel, with the room's undo history.
+func (rp *Pages) pushPanel(model func() (any, bool), build func() fyne.CanvasObject) {
+	var current any
+	view := rp.withHistory(&section.View{Tab: pane.NewTab(func() any { return current }, build)})
+	refresh := func() (exists bool) {
+		if current, exists = model(); exists {
+			view.Refresh()
+		}
+		return exists
+	}
+	if refresh() {
+		rp.host.Stack.Push(pane.Page{Object: view.Object(), Refresh: refresh, Undo: view.Undo, Redo: view.Redo, IsPanel: true})
+	}
+}
+
+// formEditTracker tracks the changes made to the room in an autosaving form. It works like
+// meetingedit.FormEditTracker, except that each save completes later, when the server responds.
+type formEditTracker[F comparable] struct {
+	pages    *Pages
+	current  func() (F, bool)
+	set      func(want F, done func(error))
+	merge    func(now, from, to F, ifUnchanged bool) F
+	describe func() string
+
+	base   F
+	change *form.UndoableChange[F]
+	step   *undoStep
+}
+
+// sendChanges sends the changes and reports whether there were any. done is called on the main goroutine.
+func (e *formEditTracker[F]) sendChanges(edited F, done func(error)) bool {
+	now, ok := e.current()
+	want := e.merge(now, e.base, edited, false)
+	if !ok || want == now {
+		e.base = edited
+		return false
+	}
+	base := e.base
+	e.set(want, e.pages.host.Lifecycle.MainThreadCallback(func(err error) {
+		if err == nil {
+			e.recordUndoStep(now, want, base, edited)
+		}
+		done(err)
+	}))
+	return true
+}
+
+// recordUndoStep adds a saved change to this form's undo step, or starts a new step.
+func (e *formEditTracker[F]) recordUndoStep(now, want, base, edited F) {
+	e.base = edited
+	if e.pages.history.isNextToUndo(e.step) {
+		e.change.AddEdit(now, base, edited, e.merge)
+		return
+	}
+	c := &form.UndoableChange[F]{Before: now, After: want}
+	e.change = c
+	e.step = e.pages.history.record(&undoStep{description: e.describe(), undo: func(done func(error)) { e.applyChange(c.After, c.Before, done) }, redo: func(done func(error)) { e.applyChange(c.Before, c.After, done) }})
+}
+
+func (e *formEditTracker[F]) applyChange(from, to F, done func(error)) {
+	now, ok := e.current()
+	want := e.merge(now, from, to, true)
+	switch {
+	case !ok:
+		done(device.NewError("not_found"))
+	case want == now:
+		done(nil)
+	default:
+		e.set(want, done)
+	}
+}

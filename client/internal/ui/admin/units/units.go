@@ -1,0 +1,210 @@
+// Package units has the pages for the office's structure: the tree of units, the positions and accounts of their
+// people, the standing bodies, issuing data, each unit's calendar with its invitations, and the import and export as XLSX. A unit's
+// administrator sees only their own units. Pages is the main type.
+package units
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"github.com/google/uuid"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/ui/admin/section"
+	"phonghop/client/internal/ui/desk/deskui"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/protocol"
+)
+
+// Service is implemented by admin.RoomService.
+type Service interface {
+	Org() admin.OrgView
+	ChangeOrg(c org.Change, done func(error))
+	SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error))
+	CreatePerson(request protocol.CreatePersonRequest, done func(error)) meeting.PersonID
+	PreviewImport(file desk.File, done func(protocol.ImportPreview, error))
+	ApplyImport(preview protocol.ImportPreview, done func(error))
+	UnitMeetings(unit org.UnitID, role protocol.UnitRole, done func([]admin.UnitMeeting, error))
+}
+
+// Links connects the pages to other screens.
+type Links struct {
+	// PickWorkbook lets the user choose an XLSX file.
+	PickWorkbook func(onChosen func([]desk.File))
+	// AddPeople adds people to the roster and shows their new PINs.
+	AddPeople func([]protocol.CreatePersonRequest)
+	// OpenMeeting opens a meeting of which the user is a secretary.
+	OpenMeeting func(meetingID string)
+}
+
+// Pages opens the pages. Use it only on the main goroutine.
+type Pages struct {
+	host    *pane.Host
+	service Service
+	links   Links
+}
+
+// New creates the pages.
+func New(host *pane.Host, service Service, links Links) *Pages {
+	return &Pages{host: host, service: service, links: links}
+}
+
+// page is an open page that is built from the OrgView, and shows the error of its last request.
+type page struct {
+	*Pages
+	errorCode string
+	// version is increased when the page must be built again for another reason.
+	version int
+}
+
+// push opens a side panel that stays open as long as exists is true. exists may be nil.
+func (up *Pages) push(exists func(org.State) bool, build func(*page, admin.OrgView) fyne.CanvasObject) *page {
+	return up.pushWith(up.host.PushPanel, exists, build)
+}
+
+// pushWide opens a page that takes the whole width.
+func (up *Pages) pushWide(build func(*page, admin.OrgView) fyne.CanvasObject) {
+	up.pushWith(up.host.Push, nil, build)
+}
+
+func (up *Pages) pushWith(push func(func() (any, bool), func() fyne.CanvasObject), exists func(org.State) bool, build func(*page, admin.OrgView) fyne.CanvasObject) *page {
+	p := &page{Pages: up}
+	push(func() (any, bool) { return p.model(), exists == nil || exists(up.service.Org().Room.Org) },
+		func() fyne.CanvasObject { return build(p, up.service.Org()) })
+	return p
+}
+
+func (p *page) model() any { return []any{p.service.Org(), p.errorCode, p.version} }
+
+func (p *page) notices() []fyne.CanvasObject {
+	if p.errorCode == "" {
+		return nil
+	}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(p.errorCode), "", nil)}
+}
+
+func (p *page) rebuild() {
+	p.version++
+	p.host.Refresh()
+}
+
+// onResult returns a request's callback, which shows the error or calls onSuccess. onSuccess may be nil.
+func (p *page) onResult(onSuccess func()) func(error) {
+	return p.host.Lifecycle.MainThreadCallback(func(err error) {
+		if p.errorCode = device.ErrorCode(err); err == nil && onSuccess != nil {
+			onSuccess()
+		}
+		p.rebuild()
+	})
+}
+
+func (p *page) layout(title string, onBack func(), footer fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
+	return pane.WideLayout(title, onBack, pane.FooterWithNotices(footer, p.notices()...), objects...)
+}
+
+func nameCell(name string, dissolved bool) table.Cell {
+	if dissolved {
+		return table.Cell{Text: i18n.JoinWithDots(name, i18n.T("units.dissolved")), Color: theme.SecondaryTextColor}
+	}
+	return table.Cell{Text: name, Color: theme.AccentColor}
+}
+
+// Tree returns the table of the units that the user administers.
+func (up *Pages) Tree() *section.View {
+	p := &page{Pages: up}
+	view := section.NewTable(p.model, p.listUnits, func(id string) { up.openUnit(org.UnitID(id)) })
+	view.Actions = func() section.Actions {
+		a := section.Actions{Buttons: []widget.MenuItem{section.Action("units.import", icons.Upload, p.importWorkbook)}}
+		if up.host.Save != nil {
+			a.Buttons = append(a.Buttons, section.Action("units.export", icons.Download, p.exportWorkbook))
+		}
+		if up.service.Org().MayManage("") {
+			a.Next = section.Action("units.add", icons.Plus, func() { up.editUnit(org.Unit{}) })
+		}
+		return a
+	}
+	return view
+}
+
+// OpenInvitation opens the picker of who attends, over the unit's calendar, for the earliest invitation without an answer.
+// It does nothing if the user must first choose among separate units.
+func (up *Pages) OpenInvitation() {
+	v := up.service.Org()
+	roots := slices.DeleteFunc(v.Room.Org.Descendants(""), func(id org.UnitID) bool { return !v.MayManage(id) || v.MayManage(v.Room.Org.Units[id].Parent) })
+	if len(roots) == 1 {
+		up.openCalendar(roots[0], true)
+	}
+}
+
+func (p *page) listUnits() section.Listing {
+	l := section.Listing{Notes: p.notices(), Empty: widget.EmptyState(icons.Users, i18n.T("units.none"), i18n.T("units.none_help"), nil),
+		Columns: []table.Column{section.Column("desk.person_unit", 240, 2), section.Column("units.staff", 120, 0), section.Whole("units.admins", 160, 1), {Width: 140}}}
+	v := p.service.Org()
+	structure, staff := v.Room.Org, map[org.UnitID]int{}
+	for id := range v.Room.People {
+		for _, unit := range structure.UnitsOf(id, v.Me.Today) {
+			staff[unit]++
+		}
+	}
+	for _, id := range slices.DeleteFunc(structure.Descendants(""), func(id org.UnitID) bool { return !v.MayManage(id) }) {
+		u := structure.Units[id]
+		name := nameCell(u.Name, u.Dissolved)
+		name.Indent = len(slices.DeleteFunc(structure.Path(u.Parent), func(above org.Unit) bool { return !v.MayManage(above.ID) }))
+		l.Rows = append(l.Rows, table.Row{ID: string(id), Cells: []table.Cell{name, {Text: i18n.N("desk.audience_count", staff[id])}, {Text: deskui.PersonNames(v.Room, u.Admins)},
+			{Text: i18n.T("units.calendar"), Icon: icons.Calendar, Color: theme.AccentColor, OnPress: func() { p.openCalendar(id, false) }}}})
+	}
+	if v.UnitInvitations > 0 {
+		l.Notes = append(l.Notes, widget.NewBanner(widget.BannerNotice, i18n.N("units.unanswered", v.UnitInvitations)+" "+i18n.T("units.unanswered_help"), "", nil))
+	}
+	return l
+}
+
+// editUnit opens the form for a unit, which is new if it has no ID.
+func (up *Pages) editUnit(u org.Unit) {
+	v, isNew := up.service.Org(), u.ID == ""
+	f := form.New(up.host, "unit", string(u.ID))
+	if isNew {
+		u.ID = org.UnitID(uuid.NewString()) // the same for every attempt, because a response may be lost
+	}
+	name := f.AddInput(i18n.T("units.name"), "", u.Name, true, org.MaxText)
+	parents := slices.DeleteFunc(append([]org.UnitID{""}, deskui.ActiveUnits(v.Room.Org, u.Parent)...), func(id org.UnitID) bool {
+		return !v.MayManage(id) || v.Room.Org.IsWithin(id, u.ID)
+	})
+	parent := deskui.NewIDDropDown(i18n.T("units.parent"), parents, u.Parent, deskui.UnitOption(v.Room.Org, i18n.T("units.no_parent")))
+	dissolved := dissolvedOption(u.Dissolved)
+	f.NonTextControlValues = func() any { return []any{parent.Selected(), dissolved.SelectedIndex()} }
+	f.Save = func() error {
+		u.Name, u.Parent, u.Dissolved, u.Admins = name.Value(), parent.Selected(), dissolved.SelectedIndex() == 0, up.service.Org().Room.Org.Units[u.ID].Admins
+		up.service.ChangeOrg(org.Change{Units: []org.Unit{u}}, f.BeginRequest(nil))
+		return nil
+	}
+	if isNew {
+		f.Open(i18n.T("units.add"), i18n.T("common.add"), name.Object(), parent.Field)
+		return
+	}
+	f.Open(u.Name, i18n.T("common.save"), name.Object(), parent.Field, dissolved.Object(i18n.T("schedule.state")), up.deleteButton(f, u.Name, func() org.Change {
+		return org.Change{RemovedUnits: []org.UnitID{u.ID}}
+	}))
+}
+
+func dissolvedOption(dissolved bool) *form.OptionGroup {
+	return form.NewOptionGroup(true, []string{i18n.T("units.dissolved")}, map[bool]int{true: 0, false: -1}[dissolved])
+}
+
+// deleteButton returns a button for a form. After a confirmation, it sends the change and closes the form.
+func (up *Pages) deleteButton(f *form.Form, what string, change func() org.Change) fyne.CanvasObject {
+	ask := widget.Confirmation{Title: i18n.T("units.delete_ask", what), HelpText: i18n.T("units.delete_help"), YesLabel: i18n.T("common.delete"), NoLabel: i18n.T("common.cancel"), Destructive: true}
+	return widget.WithPadding(0, 16, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.delete"), widget.ButtonDestructive, func() {
+		up.host.Confirm(ask, func() { up.service.ChangeOrg(change(), f.BeginRequest(nil)) })
+	}).WithIcon(icons.Trash2)))
+}

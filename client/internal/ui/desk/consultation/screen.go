@@ -1,0 +1,244 @@
+// Package consultation is the secretary's editor of a request for written opinions (phiếu lấy ý kiến). [Screen] drafts
+// a request and submits it to a leader. [Offers] proposes finished ones for a meeting's agenda.
+package consultation
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/office/consultations"
+	"phonghop/client/internal/ui/desk/deskui"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/filepicker"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/poll"
+)
+
+// Services holds the feature services that the package uses.
+type Services struct {
+	Commands device.Submitter
+	Desk     DeskService
+	Device   DeviceService
+	People   PeopleService
+	Uploads  UploadService
+	Drafts   pane.DraftStore
+}
+
+// DeskService is implemented by consultations.Desk.
+type DeskService interface {
+	Consultation(id string) consultations.View
+	Draft(id string) consultations.Draft
+	Bodies() []org.Body
+	Rules(body org.BodyID) []poll.Rule
+	Save(id string, f consultations.Draft) (string, error)
+	SetMembers(id string, members []meeting.PersonID) error
+	UseBodyMembers(id string) error
+}
+
+// DeviceService is implemented by device.Device.
+type DeviceService interface{ OpenMeeting(id string) }
+
+// PeopleService is implemented by admin.RoomService.
+type PeopleService interface{ People() admin.PeopleView }
+
+// UploadService is implemented by desk.MeetingService.
+type UploadService interface {
+	AttachFile(id string, item meeting.ItemID, f desk.File) (uploadID string)
+	UploadsFor(id string) []desk.Upload
+	CancelUpload(uploadID string)
+}
+
+// Screen is the secretary's editor of one draft. All methods must be called on the main goroutine.
+type Screen struct {
+	// OpenDocument opens a document in the reader. It may be nil.
+	OpenDocument func(id string, item meeting.ItemID, doc meeting.DocumentID)
+	// OnSubmitted is called once when the consultation is no longer a draft. It must close the screen. It may be nil.
+	OnSubmitted func(id string)
+
+	Services
+	host    *pane.Host
+	files   *filepicker.Picker
+	page    *pane.Component
+	scroll  *widget.Scroll
+	members *table.Table
+	id      string // empty until a new draft is saved
+	leave   func()
+	problem string // message of the last refused action
+}
+
+// New creates the screen for a consultation or, if id is "", for a new one. leave is called when the user leaves it.
+// The caller must call Close.
+func New(stack *pane.Stack, services Services, id string, files filepicker.FileChooser, leave func()) *Screen {
+	s := &Screen{Services: services, id: id, leave: leave, page: pane.NewSpaceFillingComponent(), scroll: pane.NewScroll(),
+		members: table.New(table.Column{})}
+	s.members.SetParentScroll(s.scroll)
+	s.host = pane.NewHost(nil, services.Drafts, s.Refresh)
+	s.host.Stack, s.files = stack, filepicker.New(s.host, files)
+	stack.SetBase(s.page.Object)
+	if id == "" {
+		s.openContentForm()
+	} else {
+		services.Device.OpenMeeting(id)
+	}
+	s.Refresh()
+	return s
+}
+
+// Close ends the screen. Uploads continue in the background.
+func (s *Screen) Close() { s.host.Close() }
+
+// Refresh shows the current state of the services.
+func (s *Screen) Refresh() {
+	v, draft, uploads := s.Desk.Consultation(s.id), s.Desk.Draft(s.id), s.Uploads.UploadsFor(s.id)
+	if onSubmitted := s.OnSubmitted; v.Loaded && !v.IsDraft() && onSubmitted != nil {
+		s.OnSubmitted = nil
+		s.host.Lifecycle.RunOnMainThread(func() { onSubmitted(s.id) })
+	}
+	for i := range uploads {
+		uploads[i].SentBytes = 0 // the row shows only the stage
+	}
+	s.page.RebuildIfChanged([]any{v, draft, uploads, s.problem}, func() fyne.CanvasObject { return s.build(v, draft, uploads) })
+	s.host.Stack.Refresh()
+}
+
+// showResult shows the error of an action, or clears the last one.
+func (s *Screen) showResult(err error) {
+	if s.problem = ""; err != nil {
+		s.problem = i18n.ErrorMessage(err)
+	}
+	s.Refresh()
+}
+
+func (s *Screen) send(cmd meeting.Command) { s.showResult(s.Commands.Submit(s.id, cmd)) }
+
+// Lengths at 100 % scale.
+const minMainWidth, membersWidth = 520, 520
+
+func (s *Screen) build(v consultations.View, draft consultations.Draft, uploads []desk.Upload) fyne.CanvasObject {
+	h := widget.PageHeader{Title: cmp.Or(v.Title, i18n.T("consultation.new")), Context: i18n.T("place.opinions"), OnBack: s.leave}
+	main, notices := widget.Column(theme.Gap), deskui.ConnectionBanners(v.Status)
+	if s.problem != "" {
+		notices = append(notices, widget.NewBanner(widget.BannerError, s.problem, "", nil))
+	}
+	var body fyne.CanvasObject = main
+	if v.Loaded && v.IsDraft() {
+		h.Chip = widget.NewChip(i18n.T(consultations.StageTranslationKey(v.Stage)), widget.ChipNeutral)
+		s.addActions(&h, uploads)
+		main.Objects, body = s.buildDraft(v, draft, uploads), pane.WithSideColumn(main, s.buildMembers(v), minMainWidth, membersWidth)
+	} else if s.id != "" {
+		main.Add(widget.EmptyState(icons.Clock, i18n.T("common.loading"), "", nil))
+	}
+	pane.SetScrollContent(s.scroll, widget.WithPadding(20, 16, body))
+	content := widget.WithNotices(s.scroll, pane.BannerStack(notices))
+	return pane.NewResponsive(func(isWide bool) fyne.CanvasObject {
+		h.IsCompact = !isWide
+		return widget.NewTopMiddleBottomLayout(h.Build(nil), content, nil)
+	})
+}
+
+func (s *Screen) addActions(h *widget.PageHeader, uploads []desk.Upload) {
+	submit := widget.NewButton(i18n.T("consultation.submit"), widget.ButtonFilled, func() { s.send(meeting.SubmitConsultation{}) })
+	// The submission freezes the documents.
+	submit.SetEnabled(!slices.ContainsFunc(uploads, func(u desk.Upload) bool { return u.Stage != desk.UploadDone }))
+	h.Actions = append(h.Actions, submit.WithIcon(icons.Send))
+	h.Menu = append(h.Menu, widget.MenuItem{Icon: icons.Trash2, Label: i18n.T("consultation.discard"), Run: s.openDiscardForm})
+}
+
+func (s *Screen) buildContent(draft consultations.Draft) fyne.CanvasObject {
+	edit := widget.NewButton(i18n.T("common.edit"), widget.ButtonTinted, s.openContentForm).WithIcon(icons.Pencil)
+	out := widget.Column(8, widget.Row(theme.Gap, 0, widget.NewText(i18n.T("consultation.content"), widget.StyleStrong), edit))
+	for n, question := range draft.Questions {
+		out.Add(widget.NewText(fmt.Sprintf("%d. %s", n+1, question), widget.StyleBody))
+	}
+	summary := i18n.T("consultation.content_summary", len(draft.Questions), draft.Workdays)
+	if leader, ok := s.People.People().Person(draft.Leader); ok {
+		summary += "\n" + i18n.Join(": ", i18n.T("consultation.leader"), leader.Name)
+	}
+	out.Add(widget.NewText(summary, widget.StyleSecondary))
+	return widget.NewPanel(out)
+}
+
+func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, uploads []desk.Upload) (out []fyne.CanvasObject) {
+	if v.ReturnReason != "" {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.returned_because", v.ReturnReason), "", nil))
+	}
+	if draft.Leader == "" {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.leader_missing"), "", nil))
+	}
+	if v.DiffersFromBody {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.differs_from_body"), i18n.T("consultation.use_body"), func() { s.showResult(s.Desk.UseBodyMembers(s.id)) }))
+	}
+	out = append(out, s.buildContent(draft), widget.NewText(i18n.T("consultation.documents"), widget.StyleStrong))
+	for _, d := range v.Documents {
+		card := widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: i18n.T("consultation.pages", d.PageCount), Compact: true}, func() {
+			if s.OpenDocument != nil {
+				s.OpenDocument(s.id, d.Item, d.ID)
+			}
+		})
+		openRename := func() { s.openRenameForm(d.ID, d.Title, d.Kind) }
+		rename := widget.NewIconButton(icons.Pencil, i18n.T("desk.rename"), openRename)
+		out = append(out, widget.Row(theme.Gap, 0, card, rename, widget.NewIconButton(icons.Trash2, i18n.T("common.remove"), func() {
+			s.showResult(s.Commands.Submit(s.id, meeting.RemoveDocument{Item: meeting.ConsultationItem, Document: d.ID}))
+		})))
+		if !strings.ContainsFunc(d.Title, func(r rune) bool { return r > unicode.MaxASCII }) { // probably a file's name
+			out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.title_is_printed"), i18n.T("desk.rename"), openRename))
+		}
+	}
+	for _, u := range uploads {
+		out = append(out, s.buildUpload(u))
+	}
+	return append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("consultation.add_documents"), widget.ButtonTinted, func() {
+		s.files.PickFiles(true, func(files []desk.File) {
+			for _, f := range files {
+				s.Uploads.AttachFile(s.id, meeting.ConsultationItem, f)
+			}
+			s.Refresh()
+		})
+	}).WithIcon(icons.Upload)))
+}
+
+func (s *Screen) buildUpload(u desk.Upload) fyne.CanvasObject {
+	dismiss := func() { s.Uploads.CancelUpload(u.ID); s.Refresh() }
+	switch u.Stage {
+	case desk.UploadFailed:
+		return widget.NewBanner(widget.BannerError, u.Name+": "+i18n.Refusal(u.ErrorCode), i18n.T("common.remove"), dismiss)
+	case desk.UploadDone:
+		return widget.NewBanner(widget.BannerNotice, u.Name+": "+display.UploadWarnings(u), i18n.T("common.close"), dismiss)
+	}
+	return widget.NewBanner(widget.BannerOffline, i18n.T("consultation.uploading", u.Name), i18n.T("common.cancel"), dismiss)
+}
+
+// buildMembers lists those who are asked, with buttons to change them.
+func (s *Screen) buildMembers(v consultations.View) fyne.CanvasObject {
+	columns := []table.Column{{Title: i18n.T("desk.column_name"), Width: 170, Stretch: 1, Wraps: true},
+		{Title: i18n.T("desk.column_position"), Width: 120, Stretch: 2}}
+	var rows []table.Row
+	for _, m := range v.Members {
+		rows = append(rows, table.Row{ID: string(m.ID), Cells: []table.Cell{{Text: m.Name}, {Text: m.FullPosition()}}})
+	}
+	s.members.SetColumns(columns...)
+	s.members.SetRows(rows)
+	out := widget.Column(8, widget.NewText(i18n.T("consultation.members_count", len(v.Members)), widget.StyleStrong))
+	choose := widget.NewButton(i18n.T("consultation.choose_members"), widget.ButtonTinted, func() { s.openMemberPicker(v) })
+	buttons := widget.NewWrappingRow(8, choose.WithIcon(icons.Users))
+	out.Objects = append(append(out.Objects, buttons), s.buildRecusals(v, buttons)...)
+	if len(rows) > 0 {
+		out.Add(widget.NewTightPanel(s.members))
+	}
+	return out
+}

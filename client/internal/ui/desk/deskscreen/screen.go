@@ -1,0 +1,80 @@
+// Package deskscreen connects the parts of the secretary's desk, which are in the packages below it:
+//
+//   - editor: the tabs with which a meeting is prepared. Its parts are documents, participants and invitations, which share
+//     a meetingedit.Session.
+//   - meetingform: creating and copying a meeting, and editing its details.
+//   - consultation: preparing a poll.
+//   - administration: the office's settings. Each of the remaining packages is one of its sections.
+//   - statsscreen: the statistics.
+//
+// Each package declares the methods that it needs from the feature services. Their done callbacks are called later, on
+// any goroutine. Requests without logic of their own are sent through a pane.Host.
+package deskscreen
+
+import (
+	"phonghop/client/internal/ui/admin/auditlog"
+	"phonghop/client/internal/ui/admin/roomadmin"
+	"phonghop/client/internal/ui/admin/rules"
+	"phonghop/client/internal/ui/admin/units"
+	"phonghop/client/internal/ui/desk/editor"
+	"phonghop/client/internal/ui/desk/meetingform"
+	"phonghop/client/internal/ui/filepicker"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/shell"
+)
+
+// Services holds the feature services that the package uses.
+type Services struct {
+	Device       pane.Sender
+	Drafts       pane.DraftStore
+	Editor       editor.Services
+	MeetingForms meetingform.Services
+	Room         roomadmin.Services
+	Rules        rules.Service
+	Units        units.Service
+}
+
+// Options connects a Desk to the window.
+type Options struct {
+	shell.NavigationCallbacks
+	// ShowTab brings one of the desk's tabs to the front.
+	ShowTab func(pane.Tab)
+	Files   filepicker.FileChooser
+	// SaveFile and PrintFile are those of pane.Host.
+	SaveFile, PrintFile func(name string, data []byte, done func(error))
+	// Votes shows the votes of an item. It may be nil.
+	Votes editor.VotesPanel
+}
+
+// Desk implements shell.MeetingDesk. Use it only on the main goroutine.
+type Desk struct {
+	*editor.Editor
+	host  *pane.Host
+	votes editor.VotesPanel
+}
+
+// New creates the desk of a meeting. The caller must call Close.
+func New(services Services, meetingID string, o Options) *Desk {
+	host := pane.NewHost(services.Device, services.Drafts, o.Update)
+	host.Stack, host.Save, host.Print = o.Stack, o.SaveFile, o.PrintFile
+	if o.Votes != nil {
+		o.Votes.Attach(o.Stack)
+	}
+	openLog := func(title, hash string) {
+		auditlog.New(host, services.Editor.RoomAdmin, true, auditlog.Filter{File: hash}).Push(host, i18n.Join(": ", i18n.T("audit.who_opened"), title))
+	}
+	bodies, people := units.New(host, services.Units, units.Links{}), roomadmin.New(host, services.Room)
+	return &Desk{host: host, votes: o.Votes, Editor: editor.New(host, meetingID, services.Editor, editor.Options{
+		MeetingForms: meetingform.New(host, services.MeetingForms, o.OpenNewMeeting), FilePicker: filepicker.New(host, o.Files),
+		OnOpenLog: openLog, Votes: o.Votes, ShowTab: o.ShowTab, OnOpenDocument: o.OpenDocument, OnOpenFile: o.OpenFile, OnOpenOfficial: o.OpenOfficial,
+		OnOpenRules: rules.New(host, services.Rules).Open, OnOpenBody: bodies.OpenBody, OnOpenIssuing: bodies.OpenIssuing,
+		OnImportPeople: people.OpenPeopleImportPage, OnOpenPerson: people.OpenPersonForm})}
+}
+
+// Close saves the valid input of an open autosaving form. Later responses are ignored, and uploads continue.
+func (d *Desk) Close() {
+	if d.host.Close(); d.votes != nil {
+		d.votes.Close()
+	}
+}

@@ -1,0 +1,300 @@
+package documents
+
+import (
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/desk/meetingedit"
+	"phonghop/client/internal/ui/filepicker"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+// fileAssignment is a file and the agenda item that it will be uploaded to.
+type fileAssignment struct {
+	file desk.File
+	item meeting.ItemID // "" if the file is not uploaded
+	// replacedDocument is the document of which this file is a new version, or "".
+	replacedDocument meeting.DocumentID
+	// hasNoMatchingItem is true if the file name matches neither the number nor the title of any agenda item.
+	hasNoMatchingItem bool
+	// contradictsNumber is true if the file seems to be numbered without the opening words of the agenda.
+	contradictsNumber bool
+	// isKeptInRestrictedItem is true if the name points to another item than the restricted one that the user chose.
+	isKeptInRestrictedItem bool
+	// isDuplicate is true if a file earlier in the list has the same name as this file.
+	isDuplicate bool
+	// isItemChosenByUser is set once the user has chosen the item.
+	isItemChosenByUser bool
+}
+
+// maxFilesWithoutReviewFilter is the largest number of files for which the page hides the "needs review" filter.
+const maxFilesWithoutReviewFilter = 5
+
+// needsReview reports whether the user should check the assignment before uploading.
+func (p fileAssignment) needsReview() bool {
+	return !p.isItemChosenByUser && (p.hasNoMatchingItem || p.contradictsNumber || p.isKeptInRestrictedItem || p.isDuplicate)
+}
+
+// fileAssignmentPage lists files before upload, each with its item, which the user can change. Only visible rows are
+// rendered.
+type fileAssignmentPage struct {
+	section           *Section
+	files             []fileAssignment
+	rejectedFileNames []string // names of unsupported files
+	filesOverLimit    int      // number of files beyond MaxFiles
+
+	table                 *table.Table
+	showOnlyFilesToReview bool // list only the files that need review
+	manualChangeCount     int  // counts manual changes
+	header                *pane.Component
+	footer                *pane.Component
+	lastDrawnModel        []any
+	page                  fyne.CanvasObject
+	uploadButton          *widget.Button
+	itemsByID             map[meeting.ItemID]agenda.ItemRow
+}
+
+// openFileAssignmentPage opens a page on which the user checks, before the upload, which agenda item each file goes to.
+// A file that matches no item goes to fallbackItem, or stays unassigned if fallbackItem is "". rejectedNames holds the
+// names of unsupported files.
+func (d *Section) openFileAssignmentPage(files []desk.File, fallbackItem meeting.ItemID, rejectedNames []string) {
+	x := &fileAssignmentPage{section: d, rejectedFileNames: rejectedNames, filesOverLimit: max(len(files)-filepicker.MaxFiles, 0), header: pane.NewComponent(), footer: pane.NewComponent()}
+	x.matchFiles(files[:min(len(files), filepicker.MaxFiles)], fallbackItem)
+	x.table = table.New(table.Column{Title: i18n.T("desk.column_file"), Width: 220, Stretch: 2}, table.Column{Title: i18n.T("desk.files_to"), Width: 260, Stretch: 3},
+		table.Column{Title: i18n.T("desk.column_notes"), Width: 200, Stretch: 1, Wraps: true})
+	x.table.OnSelectionChanged = func() {}
+	x.refresh()
+	x.page = pane.WideLayout(i18n.T("desk.files_sort"), d.host.Back, x.footer.Object(), x.header.Object(), x.table)
+	d.host.Stack.Push(pane.Page{Object: x.page, Refresh: x.refresh, InitialFocus: x.uploadButton})
+}
+
+// matchFiles finds the agenda item for each file. If two files have equal names and sizes, the second file is uploaded
+// only if the user assigns it to an item by hand.
+func (x *fileAssignmentPage) matchFiles(files []desk.File, fallbackItem meeting.ItemID) {
+	find := newFileToItemMatcher(x.section.meeting.View.Items, x.section.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
+	renumbered, sizes := find.withoutFormalities(files), map[string][]int64{}
+	for _, f := range files {
+		p := fileAssignment{file: f, item: find.itemForFile(f)}
+		isRestricted := slices.ContainsFunc(find.items, func(i agenda.ItemRow) bool { return i.ID == p.item && i.Restricted })
+		if renumbered != nil { // a file that is numbered for a restricted item is not moved to where more people read it
+			other := renumbered.itemForFile(f)
+			if p.contradictsNumber = other != p.item && other != ""; p.contradictsNumber && !isRestricted {
+				p.item = other
+			}
+		}
+		if chosen, _ := x.section.meeting.FindItem(fallbackItem); chosen.Restricted { // a number in a file name may be a position within this item
+			p.item, p.contradictsNumber, p.isKeptInRestrictedItem = fallbackItem, false, p.item != "" && p.item != fallbackItem
+		}
+		if p.item == "" {
+			p.item, p.hasNoMatchingItem = fallbackItem, true
+		}
+		name := strings.ToLower(f.Name)
+		p.isDuplicate = len(sizes[name]) > 0
+		if f.Size >= 0 && slices.Contains(sizes[name], f.Size) {
+			p.item, p.hasNoMatchingItem = "", false
+		}
+		sizes[name] = append(sizes[name], f.Size)
+		p.file.Title, p.file.Kind = titleFromFileName(f.Name), find.guessDocumentKind(f.Name)
+		x.files = append(x.files, p)
+	}
+}
+
+// findItem returns the current state of an agenda item.
+func (x *fileAssignmentPage) findItem(id meeting.ItemID) (agenda.ItemRow, bool) {
+	i, ok := x.itemsByID[id]
+	return i, ok
+}
+
+// countFilesToUploadAndReview returns how many files would be uploaded and how many need review.
+func (x *fileAssignmentPage) countFilesToUploadAndReview() (uploadCount, reviewCount int) {
+	for _, f := range x.files {
+		if _, ok := x.findItem(f.item); ok {
+			uploadCount++
+		}
+		if f.needsReview() {
+			reviewCount++
+		}
+	}
+	return uploadCount, reviewCount
+}
+
+// refresh updates the page and reports whether it should stay open.
+func (x *fileAssignmentPage) refresh() bool {
+	d := x.section
+	model := []any{x.manualChangeCount, x.showOnlyFilesToReview, agendaItemSummaries(d.meeting.View), pane.CurrentDisplaySettings()}
+	if reflect.DeepEqual(x.lastDrawnModel, model) {
+		return d.meeting.View.CanEdit
+	}
+	x.lastDrawnModel = model
+	x.itemsByID = make(map[meeting.ItemID]agenda.ItemRow, len(d.meeting.View.Items))
+	for _, i := range d.meeting.View.Items {
+		x.itemsByID[i.ID] = i
+	}
+	sent, uncertain := x.countFilesToUploadAndReview()
+	x.showOnlyFilesToReview = x.showOnlyFilesToReview && uncertain > 0
+	x.header.RebuildIfChanged([]any{uncertain, x.showOnlyFilesToReview}, func() fyne.CanvasObject { return x.buildHeader(uncertain) })
+	x.footer.RebuildIfChanged(sent, func() fyne.CanvasObject { return x.buildFooter(sent) })
+	x.table.SetRows(x.rows())
+	if x.page != nil {
+		x.page.Refresh()
+	}
+	return d.meeting.View.CanEdit
+}
+
+func (x *fileAssignmentPage) buildHeader(reviewCount int) fyne.CanvasObject {
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.files_help"), widget.StyleSecondary)}
+	if len(x.rejectedFileNames) > 0 {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, unsupportedFilesText(x.rejectedFileNames), "", nil))
+	}
+	if x.filesOverLimit > 0 {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("desk.files_over", i18n.FormatNumber(filepicker.MaxFiles), i18n.FormatNumber(x.filesOverLimit)), "", nil))
+	}
+	if reviewCount > 0 && reviewCount < len(x.files) && len(x.files) > maxFilesWithoutReviewFilter {
+		at := map[bool]int{true: 1}[x.showOnlyFilesToReview]
+		objects = append(objects, input.NewChoice([]string{i18n.T("desk.files_all", i18n.FormatNumber(len(x.files))), i18n.T("desk.files_odd", i18n.FormatNumber(reviewCount))}, at, func(n int) {
+			x.showOnlyFilesToReview = n == 1
+			x.section.host.Refresh()
+		}))
+	}
+	return widget.Column(theme.Gap, objects...)
+}
+
+func (x *fileAssignmentPage) buildFooter(uploadCount int) fyne.CanvasObject {
+	x.uploadButton = widget.NewButton("", widget.ButtonFilled, x.upload).WithIcon(icons.Upload).WithDoubleTapGuard() // the key press that opened the page must not start the upload
+	x.uploadButton.SetLabel(i18n.N("desk.files_send", uploadCount))
+	x.uploadButton.SetEnabled(uploadCount > 0)
+	return widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, x.section.host.Back), x.uploadButton)
+}
+
+// rows returns a row for each listed file, with a drop-down of the agenda items.
+func (x *fileAssignmentPage) rows() (rows []table.Row) {
+	ids, labels := []meeting.ItemID{""}, []string{i18n.T("desk.file_none")}
+	for _, i := range x.section.meeting.View.Items {
+		if i.CanReadDocuments {
+			ids, labels = append(ids, i.ID), append(labels, i18n.T("desk.item_line", i.Number, truncateTitle(meetingedit.ItemTitle(i))))
+		}
+	}
+	for n, f := range x.files {
+		if x.showOnlyFilesToReview && !f.needsReview() {
+			continue
+		}
+		at := max(slices.Index(ids, f.item), 0)
+		item := table.Cell{Text: labels[at], Options: labels, OnChoose: func(option int) { x.assign(n, ids[option]) }}
+		if at == 0 {
+			item.Color = theme.SecondaryTextColor
+		}
+		rows = append(rows, table.Row{ID: strconv.Itoa(n), Cells: []table.Cell{{Text: f.file.Name}, item, x.notesCell(f)}})
+	}
+	return rows
+}
+
+// notesCell shows what the user should know about a file, or else its kind and size.
+func (x *fileAssignmentPage) notesCell(f fileAssignment) table.Cell {
+	var notes []string
+	if f.hasNoMatchingItem {
+		notes = append(notes, i18n.T("desk.file_unknown"))
+	}
+	if i, ok := x.findItem(f.item); ok && documentWithFileName(i, f.file.Name) != "" {
+		notes = append(notes, i18n.T("desk.file_new_version"))
+	}
+	if f.contradictsNumber && !f.isItemChosenByUser {
+		notes = append(notes, i18n.T("desk.file_other_number"))
+	}
+	if f.isKeptInRestrictedItem && !f.isItemChosenByUser {
+		notes = append(notes, i18n.T("desk.file_kept_restricted"))
+	}
+	if f.isDuplicate {
+		notes = append(notes, i18n.T("desk.file_twice"))
+	}
+	if len(notes) > 0 {
+		return table.Cell{Text: i18n.JoinWithDots(notes...), Color: theme.NoticeColor}
+	}
+	size := ""
+	if f.file.Size >= 0 {
+		size = i18n.FormatFileSize(f.file.Size)
+	}
+	return table.Cell{Text: i18n.JoinWithDots(f.file.Kind, size), Color: theme.SecondaryTextColor}
+}
+
+// assign sets the item of a file. If the file is ticked, it sets the item of all ticked files.
+func (x *fileAssignmentPage) assign(fileIndex int, item meeting.ItemID) {
+	rows := x.table.Selection()
+	if id := strconv.Itoa(fileIndex); slices.Contains(rows, id) {
+		x.table.SetSelection()
+	} else {
+		rows = []string{id}
+	}
+	for _, id := range rows {
+		n, _ := strconv.Atoi(id)
+		x.files[n].item, x.files[n].hasNoMatchingItem, x.files[n].isItemChosenByUser = item, false, true
+	}
+	x.manualChangeCount++
+	x.section.host.Refresh()
+}
+
+// truncateTitle shortens a long title, so that hundreds of files are easy to scan.
+func truncateTitle(title string) string {
+	const limit = 120
+	letters := []rune(title)
+	if len(letters) <= limit {
+		return title
+	}
+	cut := limit
+	for cut > limit/2 && letters[cut] != ' ' {
+		cut--
+	}
+	return string(letters[:cut]) + "…"
+}
+
+// documentWithFileName returns the agenda item's document that was uploaded with the given file name, or "" if there is
+// none. Uploading another file with this name creates a new version of that document.
+func documentWithFileName(i agenda.ItemRow, name string) meeting.DocumentID {
+	at := slices.IndexFunc(i.Documents, func(d agenda.DocumentRow) bool { return strings.EqualFold(d.FileName, name) })
+	if at < 0 {
+		return ""
+	}
+	return i.Documents[at].ID
+}
+
+// agendaItemSummary holds the fields of an item that the assignment page depends on.
+type agendaItemSummary struct {
+	id            meeting.ItemID
+	number, title string
+	userMayRead   bool
+	documentCount int
+}
+
+func agendaItemSummaries(v desk.MeetingEditorView) []agendaItemSummary {
+	out := make([]agendaItemSummary, len(v.Items))
+	for n, i := range v.Items {
+		out[n] = agendaItemSummary{i.ID, i.Number, meetingedit.ItemTitle(i), i.CanReadDocuments, len(i.Documents)}
+	}
+	return out
+}
+
+// upload closes the page and uploads the files as assigned.
+func (x *fileAssignmentPage) upload() {
+	d := x.section
+	files := slices.Clone(x.files)
+	for n, f := range files {
+		if i, ok := x.findItem(f.item); ok {
+			files[n].replacedDocument = documentWithFileName(i, f.file.Name)
+		}
+	}
+	d.host.Back()
+	d.uploadFiles(files)
+}

@@ -1,0 +1,193 @@
+package documents
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/desk/deskui"
+	"phonghop/client/internal/ui/desk/handling"
+	"phonghop/client/internal/ui/desk/meetingedit"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+func documentDetailsText(doc agenda.DocumentRow) string {
+	version := ""
+	if doc.Version > 1 {
+		version = i18n.T("desk.version", doc.Version)
+	}
+	after := ""
+	if doc.AddedAfterClose {
+		after = i18n.T("agenda.afterwards")
+	}
+	if doc.IsErased {
+		after = i18n.T("erase.chip")
+	}
+	return i18n.JoinWithDots(display.ConfidentialLabel(doc), after, doc.Kind, i18n.T("desk.pages_size", i18n.FormatNumber(doc.PageCount), i18n.FormatFileSize(doc.SizeBytes)), version)
+}
+
+func (d *Section) findDocument(item meeting.ItemID, id meeting.DocumentID) (agenda.ItemRow, agenda.DocumentRow, bool) {
+	i, _ := d.meeting.FindItem(item)
+	at := slices.IndexFunc(i.Documents, func(x agenda.DocumentRow) bool { return x.ID == id })
+	if at < 0 {
+		return i, agenda.DocumentRow{}, false
+	}
+	return i, i.Documents[at], true
+}
+
+// DocumentModel returns everything that BuildDocument depends on, and whether the document exists.
+func (d *Section) DocumentModel(item meeting.ItemID, id meeting.DocumentID) (model any, exists bool) {
+	_, doc, ok := d.findDocument(item, id)
+	if !ok {
+		return nil, false
+	}
+	doc.Progress.CachedPages = 0
+	proposal, _ := d.proposeName(item, doc)
+	scan := recognitionText(d.services.Reader.Recognition(d.meeting.ID, item, doc.Hash))
+	return []any{doc, d.signatures(item, doc), proposal, scan, d.uploadWarnings(id), d.meeting.View.CanEdit}, true
+}
+
+// uploadWarnings returns what the upload of a new document has found, until the user closes it.
+func (d *Section) uploadWarnings(id meeting.DocumentID) string {
+	for _, u := range d.uploads.uploads {
+		if u.ID == string(id) && u.Stage == desk.UploadDone {
+			return display.UploadWarnings(u)
+		}
+	}
+	return ""
+}
+
+// BuildDocument returns the details of a document, with buttons for the first two actions of its Menu.
+func (d *Section) BuildDocument(item meeting.ItemID, id meeting.DocumentID) []fyne.CanvasObject {
+	_, doc, _ := d.findDocument(item, id)
+	scan := recognitionText(d.services.Reader.Recognition(d.meeting.ID, item, doc.Hash))
+	objects := []fyne.CanvasObject{widget.NewText(doc.Title, widget.StyleBody),
+		widget.NewText(i18n.Join("\n", documentDetailsText(doc), doc.FileName, scan), widget.StyleSecondary)}
+	if warnings := d.uploadWarnings(id); warnings != "" {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, warnings, i18n.T("common.close"), func() { d.uploads.cancel(string(id)) }))
+	}
+	if rules := handling.Summary(doc.Handling); rules != "" {
+		objects = append(objects, deskui.TextLineWithIcon(icons.Lock, rules))
+	}
+	buttons, menu := widget.NewWrappingRow(8), d.Menu(item, id)
+	for _, action := range menu[:min(len(menu), 2)] {
+		buttons.Add(widget.NewButton(action.Label, widget.ButtonTinted, action.Run).WithIcon(action.Icon))
+	}
+	objects = append(objects, buttons)
+	if signed := d.signatures(item, doc); len(signed) > 0 {
+		details := widget.NewButton(pane.SignatureSummary(signed), widget.ButtonPlain, func() { d.openSignatures(doc.Title, signed) })
+		objects = append(objects, details.WithIcon(pane.SignatureIcon(signed)))
+	}
+	if p, ok := d.proposeName(item, doc); ok {
+		objects = append(objects, d.proposalPanel(item, p))
+	}
+	return objects
+}
+
+// Menu returns what the user can do with a document.
+func (d *Section) Menu(item meeting.ItemID, id meeting.DocumentID) (out []widget.MenuItem) {
+	i, doc, exists := d.findDocument(item, id)
+	add := func(isOffered bool, icon icons.Name, label string, run func()) {
+		if isOffered && exists {
+			out = append(out, widget.MenuItem{Icon: icon, Label: label, Run: run})
+		}
+	}
+	v, isOpenToAll := d.meeting.View, !doc.Handling.IsConfidential()
+	mayChange := v.CanEdit || v.CanAttachDocuments && doc.AddedAfterClose
+	add(d.options.OnOpenDocument != nil, icons.BookOpen, i18n.T("chair.read"), func() { d.options.OnOpenDocument(d.meeting.ID, item, id) })
+	add(v.CanEdit, icons.Upload, i18n.T("desk.replace"), func() { d.pickNewVersion(item, doc) })
+	add(mayChange, icons.Pencil, i18n.T("desk.rename"), func() { d.renameDocument(item, doc) })
+	add(v.CanEdit && isOpenToAll, icons.RotateCw, i18n.T("desk.turn"), func() { d.openRotateForm(item, doc) })
+	add(v.CanEdit && isOpenToAll && desk.IsConvertible(doc.FileName) && d.host.Save != nil, icons.Download,
+		i18n.T("desk.original", strings.ToUpper(strings.TrimPrefix(path.Ext(doc.FileName), "."))), func() { d.downloadOriginalFile(item, doc) })
+	add(exists && v.CanEdit && i.Documents[0].ID != id, icons.ArrowUp, i18n.T("common.up"), func() { d.MoveOneStep(item, id, sortable.Up) })
+	add(exists && v.CanEdit && i.Documents[len(i.Documents)-1].ID != id, icons.ArrowDown, i18n.T("common.down"), func() { d.MoveOneStep(item, id, sortable.Down) })
+	add(d.mayTransfer(doc), icons.ChevronRight, i18n.T("desk.move_document"), func() { d.chooseOtherItem(item, doc) })
+	add(doc.Hash != "" && d.options.OnOpenLog != nil && d.options.MayReadLog(), icons.Eye, i18n.T("audit.who_opened"), func() { d.options.OnOpenLog(doc.Title, doc.Hash) })
+	if exists && v.CanAttachDocuments && !v.IsUnitDraft {
+		out = append(out, d.handlingMenu(doc)...)
+	}
+	add(mayChange, icons.Trash2, i18n.T("common.remove"), func() { d.ConfirmRemove(item, id) })
+	return out
+}
+
+// ConfirmRemove asks, and then removes a document.
+func (d *Section) ConfirmRemove(item meeting.ItemID, id meeting.DocumentID) {
+	if _, doc, ok := d.findDocument(item, id); ok {
+		d.host.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_document_ask", doc.Title), YesLabel: i18n.T("common.remove"),
+			NoLabel: i18n.T("common.cancel"), Destructive: true}, func() { d.removeDocument(item, doc) })
+	}
+}
+
+func (d *Section) pickNewVersion(item meeting.ItemID, doc agenda.DocumentRow) {
+	d.options.FilePicker.PickFiles(false, func(files []desk.File) {
+		if len(files) > 0 {
+			d.replaceDocument(item, doc, files[0])
+		}
+	})
+}
+
+// openSignatures shows the signatures of a document.
+func (d *Section) openSignatures(title string, signatures []protocol.Signature) {
+	h := d.host
+	h.PushPanel(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {
+		return pane.FormLayout(title, h.Back, nil, append([]fyne.CanvasObject{widget.NewText(i18n.T("signed.title"), widget.StyleHeading)}, pane.SignatureDetails(signatures, nil)...)...)
+	})
+}
+
+// downloadOriginalFile downloads the file from which a document was converted.
+func (d *Section) downloadOriginalFile(item meeting.ItemID, doc agenda.DocumentRow) {
+	d.host.Download(protocol.GetOriginal.At(d.meeting.ID, string(item), doc.Hash), doc.FileName, d.meeting.ShowCommandResult)
+}
+
+// renameDocument opens an autosaving form for a document's title and kind.
+func (d *Section) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
+	f := form.New(d.host, "document", d.meeting.ID, string(item), string(doc.ID))
+	title := f.AddInput(i18n.T("desk.document_title"), "", doc.Title, true, meeting.MaxTitle)
+	kind := f.AddInput(i18n.T("desk.document_kind"), i18n.T("desk.document_kind_hint"), doc.Kind, false, meeting.MaxKind)
+	f.AddSuggestions(kind, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
+	e := &meetingedit.FormEditTracker[documentTitleAndKind]{Session: d.meeting, BaseValue: documentTitleAndKind{doc.Title, doc.Kind}, Merge: mergeTitleAndKind, Equal: sameTitleAndKind,
+		Current: func() (documentTitleAndKind, bool) {
+			_, now, ok := d.findDocument(item, doc.ID)
+			return documentTitleAndKind{now.Title, now.Kind}, ok
+		},
+		Set: func(_, want documentTitleAndKind) error {
+			return d.meeting.Submit(meeting.RetitleDocument{Item: item, Document: doc.ID, Title: want.title, Type: want.kind})
+		},
+		Describe: func() string { return i18n.T("desk.did_rename", title.Value()) }}
+	f.Autosave = func() error {
+		return e.Save(documentTitleAndKind{title.ValueOr(e.BaseValue.title), kind.ValueOr(e.BaseValue.kind)})
+	}
+	f.OnModelChange = func() {
+		if now, ok := e.Current(); ok {
+			title.ApplyRemoteChange(e.BaseValue.title, now.title)
+			kind.ApplyRemoteChange(e.BaseValue.kind, now.kind)
+			e.BaseValue = now
+		}
+	}
+	f.Open(i18n.T("desk.rename"), i18n.T("common.done"), title.Field, kind.Object())
+}
+
+// documentTitleAndKind is the title and kind of a document.
+type documentTitleAndKind struct{ title, kind string }
+
+func sameTitleAndKind(a, b documentTitleAndKind) bool { return a == b }
+
+func mergeTitleAndKind(current, from, to documentTitleAndKind, ifUnchanged bool) documentTitleAndKind {
+	form.MergeField(&current.title, from.title, to.title, ifUnchanged)
+	form.MergeField(&current.kind, from.kind, to.kind, ifUnchanged)
+	return current
+}

@@ -1,0 +1,123 @@
+package editor
+
+import (
+	"slices"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/desk/deskui"
+	"phonghop/client/internal/ui/desk/documents"
+	"phonghop/client/internal/ui/desk/meetingedit"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+
+	"fyne.io/fyne/v2"
+)
+
+// detailsModel returns everything that buildDetails depends on. Upload progress and the votes are updated in place.
+func (a *agendaView) detailsModel() any {
+	v := a.Meeting.View
+	if model, ok := a.documents.DocumentModel(a.Meeting.SelectedItemID, a.selectedDocument); ok {
+		return model
+	}
+	i, ok := a.Meeting.FindItem(a.Meeting.SelectedItemID)
+	i.UsedTime, i.ExceedsPlannedTime, i.Documents = 0, false, nil
+	return []any{ok, i, a.documents.ItemModel(i.ID), v.CanEdit, v.People}
+}
+
+// buildDetails builds the details of the selected document or item.
+func (a *agendaView) buildDetails() []fyne.CanvasObject {
+	i, ok := a.Meeting.FindItem(a.Meeting.SelectedItemID)
+	switch {
+	case !ok:
+		return nil
+	case a.selectedDocument != "":
+		heading := a.detailsHeading(i18n.T("desk.documents"), string(i.ID)+"/"+string(a.selectedDocument))
+		return append([]fyne.CanvasObject{heading}, a.documents.BuildDocument(i.ID, a.selectedDocument)...)
+	}
+	objects := []fyne.CanvasObject{widget.Column(0, a.detailsHeading(i18n.T("agenda.item", i.Number), string(i.ID)),
+		widget.NewText(meetingedit.ItemTitle(i), widget.StyleSecondary))}
+	if !i.CanReadDocuments {
+		return append(objects, deskui.TextLineWithIcon(icons.Lock, i18n.T("desk.not_for_you")))
+	}
+	objects = append(objects, a.documents.BuildItemNotices(i.ID)...)
+	for _, field := range []*input.DropDown{a.presenterField(i), a.unitField(i), a.audienceField(i)} {
+		field.SetEnabled(a.Meeting.View.CanEdit)
+		objects = append(objects, field)
+	}
+	if a.options.Votes != nil {
+		objects = append(objects, a.options.Votes.Object())
+	}
+	return objects
+}
+
+// detailsHeading returns a heading with a button for the menu of a row, which a finger cannot open in the table.
+func (a *agendaView) detailsHeading(title, rowID string) fyne.CanvasObject {
+	more := widget.NewIconButton(icons.Ellipsis, i18n.T("desk.row_actions"), nil).WithoutLabel()
+	more.OnTapped = func() { widget.ShowMenu(pane.CanvasOf(more), a.rowMenu([]string{rowID})...) }
+	more.Hidden = len(a.rowMenu([]string{rowID})) == 0
+	return widget.Row(8, 0, widget.NewText(title, widget.StyleCardTitle), more)
+}
+
+func (ed *Editor) presenterField(i agenda.ItemRow) *input.DropDown {
+	who := deskui.NewPersonDropDown(i18n.T("desk.item_presenter"), i18n.T("desk.no_reporter"), ed.Meeting.PresenterOrAudienceCandidates(false), i.ReporterID)
+	who.OnChanged = func() { ed.setPresenter(i.ID, who.Selected()) }
+	return who.Field
+}
+
+func (ed *Editor) unitField(i agenda.ItemRow) *input.DropDown {
+	units := append([]string{""}, ed.services.RoomAdmin.People().Org.UnitLabels()...)
+	if !slices.Contains(units, i.Unit) {
+		units = append(units, i.Unit)
+	}
+	options := input.MenuLabels(units...)
+	options[0].Label = i18n.T("units.not_chosen")
+	return input.NewDropDown(i18n.T("desk.item_unit"), options, slices.Index(units, i.Unit), func(n int) {
+		ed.changeItem(i.ID, func(f *desk.ItemForm) { f.Unit = units[n] })
+	})
+}
+
+// audienceField shows who receives an item. Lifting a restriction takes the form, so that one click cannot reveal an item.
+func (ed *Editor) audienceField(i agenda.ItemRow) *input.DropDown {
+	field := input.NewDropDown(i18n.T("desk.people"), input.MenuLabels(ed.audienceText(i), i18n.T("desk.audience_choose"), i18n.T("desk.audience_change")), 0, nil)
+	field.OnSelected = func(n int) {
+		if field.SetSelected(0); n == 1 {
+			ed.chooseAudience(i.ID)
+		} else if now, ok := ed.Meeting.FindItem(i.ID); ok {
+			ed.editItem(now)
+		}
+	}
+	return field
+}
+
+// rowMenu returns the actions for the row of an item or a document.
+func (a *agendaView) rowMenu(ids []string) (out []widget.MenuItem) {
+	itemID, document := documents.ParseRowID(ids[0])
+	if document != "" {
+		return a.documents.Menu(itemID, document)
+	}
+	i, _ := a.Meeting.FindItem(itemID)
+	add := func(isOffered bool, icon icons.Name, key string, run func()) {
+		if isOffered && a.Meeting.View.CanEdit {
+			out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: run})
+		}
+	}
+	move := func(icon icons.Name, key string, direction sortable.Direction) {
+		to, ok := sortable.TargetOneStepAway(a.list.Nodes(), string(itemID), direction, a.list.ForbidParentChange)
+		add(ok, icon, key, func() { a.moveItem(itemID, to) })
+	}
+	add(i.CanReadDocuments, icons.Pencil, "common.edit", func() { a.editItem(i) })
+	out = append(out, a.documents.AddMenu(i)...)
+	add(i.CanReadDocuments && i.Parent == "", icons.Plus, "desk.add_sub_item", func() { a.addSubItem(i) })
+	move(icons.ArrowUp, "desk.up", sortable.Up)
+	move(icons.ArrowDown, "desk.down", sortable.Down)
+	move(icons.ListIndent, "desk.inwards", sortable.Indent)
+	move(icons.ListOutdent, "desk.outwards", sortable.Outdent)
+	add(i.CanReadDocuments && a.Meeting.View.Phase == meeting.Draft, icons.Trash2, "common.delete", func() { a.confirmRemoveRow([]string{string(itemID)}) })
+	return out
+}

@@ -1,0 +1,120 @@
+package editor
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/desk/meetingedit"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+)
+
+// taskReviewControl is the control that adds an agenda item for reviewing the tasks assigned in earlier meetings'
+// conclusions. The control is hidden if the room has no open tasks.
+type taskReviewControl struct {
+	editor         *Editor
+	statsFetched   bool   // the tasks were fetched during the current connection
+	meetingKind    string // meeting kind of the last request; a meeting reviews the tasks of its own kind
+	openTaskCount  int
+	requestPending bool // the list is being fetched
+}
+
+// fetchIfNeeded fetches the number of open tasks. It fetches again only after a reconnection or when the kind of the
+// meeting changes.
+func (r *taskReviewControl) fetchIfNeeded() {
+	h, v := r.editor.host, r.editor.Meeting.View
+	live, kind := v.Status.ConnState == session.ConnLive, v.Form.Kind
+	if asks := live && (!r.statsFetched || r.meetingKind != kind) && r.isAvailable(); !asks {
+		r.statsFetched = r.statsFetched && live
+		return
+	}
+	r.statsFetched, r.meetingKind = true, kind
+	pane.Fetch(h, desk.TasksToReview(kind), func(all protocol.TaskStats, err error) {
+		if err != nil || kind != r.meetingKind {
+			return
+		}
+		r.openTaskCount = 0
+		for _, f := range all.Stats {
+			r.openTaskCount += f.OpenCount + f.OverdueCount
+		}
+		h.Refresh()
+	})
+}
+
+func (r *taskReviewControl) isAvailable() bool {
+	v := r.editor.Meeting.View
+	return v.Exists && v.CanEdit && v.Phase != meeting.Closed
+}
+
+// isOnAgenda reports whether the agenda already has the item that reviews open tasks.
+func (r *taskReviewControl) isOnAgenda() bool {
+	return slices.ContainsFunc(r.editor.Meeting.View.Items, func(i agenda.ItemRow) bool { return i.Title == task.TaskReviewItemTitle })
+}
+
+func (r *taskReviewControl) model() any {
+	return []any{r.isAvailable(), r.openTaskCount, r.requestPending, r.isOnAgenda(), r.editor.Meeting.View.Status.ConnState == session.ConnLive}
+}
+
+// button returns the button that adds the review item or updates its task list.
+func (r *taskReviewControl) button() []fyne.CanvasObject {
+	exists := r.isOnAgenda()
+	if !r.isAvailable() || r.openTaskCount == 0 && !exists {
+		return nil
+	}
+	label, icon := i18n.N("desk.review", r.openTaskCount), icons.Plus
+	if exists {
+		label, icon = i18n.T("desk.review_again"), icons.RefreshCw
+	}
+	b := widget.NewButton(label, widget.ButtonTinted, r.addToAgenda).WithIcon(icon)
+	b.SetEnabled(!r.requestPending && r.editor.Meeting.View.Status.ConnState == session.ConnLive)
+	return []fyne.CanvasObject{widget.NewWrappingRow(8, b)}
+}
+
+func (r *taskReviewControl) addToAgenda() {
+	ed := r.editor
+	if r.requestPending {
+		return
+	}
+	exists := r.isOnAgenda()
+	r.requestPending = true
+	r.editor.services.MeetingAdmin.AddTaskReviewItem(ed.Meeting.ID, func(item meeting.ItemID, err error) {
+		ed.host.Lifecycle.RunOnMainThread(func() {
+			r.requestPending = false
+			if err == nil {
+				r.showResultAndRecordUndo(item, exists)
+			}
+			ed.Meeting.ShowCommandResult(err)
+		})
+	})
+	ed.host.Refresh()
+}
+
+// showResultAndRecordUndo tells the user that the review item was added or updated. If the item is new, it also
+// records an undo step.
+func (r *taskReviewControl) showResultAndRecordUndo(item meeting.ItemID, exists bool) {
+	ed := r.editor
+	if exists {
+		ed.Meeting.ShowUndoNotice(i18n.T("desk.did_replace", task.TaskReviewItemTitle))
+		return
+	}
+	ed.Meeting.SelectedItemID = item
+	s := meetingedit.UndoStep{Description: i18n.T("desk.did_add", task.TaskReviewItemTitle)}
+	if ed.Meeting.View.Phase == meeting.Draft {
+		before := meeting.ItemID("")
+		if len(ed.Meeting.View.Items) > 0 {
+			before = ed.Meeting.View.Items[0].ID
+		}
+		s.Undo = func() error { return ed.Meeting.Submit(meeting.RemoveItem{ID: item}) }
+		s.Redo = func() error { return ed.Meeting.Submit(meeting.RestoreItem{ID: item, Before: before}) }
+	}
+	ed.Meeting.RecordUndoStep(s)
+}

@@ -1,0 +1,133 @@
+package handling
+
+import (
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/admin/section"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+)
+
+// openFetched opens a panel that shows the answer to a request, with a button that repeats the request.
+func openFetched[T any](h *pane.Host, titleKey string, request protocol.Request[T], build func(r *pane.Remote[T]) []fyne.CanvasObject) {
+	r := &pane.Remote[T]{}
+	r.Load(h, request, nil)
+	r.Push(func() fyne.CanvasObject {
+		objects := r.Status()
+		if r.IsLoaded {
+			objects = append(objects, build(r)...)
+		}
+		again := widget.NewButton(i18n.T("server_status.check_again"), widget.ButtonTinted, r.Reload).WithIcon(icons.RefreshCw)
+		return pane.FormLayout(i18n.T(titleKey), h.Back, widget.DialogButtons(again), objects...)
+	})
+}
+
+// OpenDeliveries opens the list of the devices that received a document. isRecalled reports whether they should have
+// deleted it by now.
+func (p Pages) OpenDeliveries(meetingID string, item meeting.ItemID, doc meeting.DocumentID, title string, isRecalled func() bool) {
+	request := protocol.ListDeliveries.At(meetingID, string(item), string(doc))
+	openFetched(p.Host, "handling.deliveries", request, func(r *pane.Remote[protocol.Deliveries]) []fyne.CanvasObject {
+		all := r.Value.Devices
+		objects := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading)}
+		deleted := len(slices.DeleteFunc(slices.Clone(all), func(d protocol.Delivery) bool { return d.Deleted.IsZero() }))
+		switch {
+		case len(all) == 0:
+			objects = append(objects, help("handling.no_deliveries"))
+		case isRecalled() && deleted == len(all):
+			objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("handling.confirmed", deleted, len(all)), "", nil))
+		case isRecalled():
+			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("handling.confirmed", deleted, len(all)), "", nil), help("handling.unconfirmed_help"))
+		}
+		for _, d := range all {
+			objects = append(objects, deliveryCard(d, isRecalled()))
+		}
+		return objects
+	})
+}
+
+func deliveryCard(d protocol.Delivery, isRecalled bool) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: d.Name, Subtitle: i18n.JoinWithDots(d.Device.Name, i18n.T("handling.received", datefmt.TimeAndDate(d.At.In(workday.VietnamTimeZone))))}
+	if !d.Deleted.IsZero() {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.deleted", datefmt.TimeAndDate(d.Deleted.In(workday.VietnamTimeZone))), widget.ChipNeutral).WithIcon(icons.Check))
+	} else if isRecalled {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.unconfirmed"), widget.ChipWaiting))
+	}
+	if d.Downloaded {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.downloaded"), widget.ChipNeutral).WithIcon(icons.Download))
+	}
+	return widget.NewCard(data, nil)
+}
+
+// OpenRegister opens the register of state secrets, newest entry first.
+func (p Pages) OpenRegister() {
+	openFetched(p.Host, "handling.register", protocol.GetSecretRegister.At(), func(r *pane.Remote[protocol.SecretRegister]) (objects []fyne.CanvasObject) {
+		if len(r.Value.Entries) == 0 {
+			objects = append(objects, help("handling.register_empty"))
+		}
+		for _, e := range slices.Backward(r.Value.Entries) {
+			title := e.Title
+			if title == "" {
+				title = i18n.T("noscript.hidden")
+			}
+			lines := []fyne.CanvasObject{widget.NewText(i18n.T("handling.register_entry", e.Number, title), widget.StyleStrong),
+				widget.NewText(i18n.JoinWithDots(datefmt.TimeAndDate(e.At.In(workday.VietnamTimeZone)), e.By, i18n.N("agenda.pages", e.Pages), e.Meeting), widget.StyleSecondary)}
+			if len(e.Recipients) > 0 {
+				lines = append(lines, help("handling.recipients", strings.Join(e.Recipients, ", ")))
+			}
+			if e.Recalled {
+				lines = append(lines, help("handling.recalled"))
+			}
+			objects = append(objects, widget.NewPanel(widget.Column(4, lines...)))
+		}
+		return objects
+	})
+}
+
+var problemKeys = map[string]string{protocol.LANDefaultRoute: "handling.lan_default_route", protocol.LANNameServer: "handling.lan_name_server",
+	protocol.LANInterfaces: "handling.lan_interfaces", protocol.LANPublicAddress: "handling.lan_public_address"}
+
+// IndependentLAN returns the administrator's section for the independent LAN mode.
+func (p Pages) IndependentLAN() *section.View {
+	r := &pane.Remote[protocol.IndependentLAN]{}
+	r.Load(p.Host, protocol.GetIndependentLAN.At(), nil)
+	return section.NewColumn(func() any { return r.Revision }, func() []fyne.CanvasObject {
+		if !r.IsLoaded {
+			return r.Status()
+		}
+		status := r.Value
+		declare := func() {
+			r.Load(p.Host, protocol.DeclareIndependentLAN.With(protocol.LANDeclaration{Declared: !status.Declared}), nil)
+		}
+		banner, label, effect := widget.NewBanner(widget.BannerNotice, i18n.T("handling.lan_off"), "", nil), i18n.T("handling.lan_declare"), i18n.T("handling.lan_declare_help")
+		if status.Declared {
+			banner, label, effect = widget.NewBanner(widget.BannerError, i18n.T("handling.lan_failed"), "", nil), i18n.T("handling.lan_end"), i18n.T("handling.lan_end_help")
+		}
+		if status.IsActive() {
+			banner = widget.NewBanner(widget.BannerSuccess, i18n.T("handling.lan_on"), "", nil)
+		}
+		objects := append(r.Status(), banner)
+		for _, problem := range status.Problems {
+			if key, ok := problemKeys[problem]; ok {
+				objects = append(objects, widget.NewText("• "+i18n.T(key), widget.StyleBody))
+			}
+		}
+		if status.Declared {
+			objects = append(objects, help("handling.lan_declared_by", status.By, datefmt.TimeAndDate(status.At.In(workday.VietnamTimeZone))))
+		}
+		return append(objects, help("handling.lan_help"), widget.NewWrappingRow(theme.Gap,
+			widget.NewButton(label, widget.ButtonTinted, func() {
+				p.Host.Confirm(widget.Confirmation{Title: label + "?", HelpText: effect, YesLabel: i18n.T("handling.lan_yes"), NoLabel: i18n.T("common.cancel")}, declare)
+			}), widget.NewButton(i18n.T("handling.register"), widget.ButtonTinted, p.OpenRegister).WithIcon(icons.List),
+			section.Button("server_status.check_again", icons.RefreshCw, r.Reload)))
+	})
+}

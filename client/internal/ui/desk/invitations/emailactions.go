@@ -1,0 +1,136 @@
+package invitations
+
+import (
+	"cmp"
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"github.com/google/uuid"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/desk/deskui"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+)
+
+// sendInvitationEmails sends invitation e-mails. The list then shows their delivery status.
+func (inv *Pages) sendInvitationEmails(request protocol.SendInvitations) {
+	request.ID = cmp.Or(request.ID, uuid.NewString())
+	inv.loadStatus(protocol.MailInvitations.With(request, inv.meeting.ID), nil)
+}
+
+// confirmAndWithdrawInvitations withdraws all invitations after a confirmation.
+func (inv *Pages) confirmAndWithdrawInvitations() {
+	inv.host.Confirm(widget.Confirmation{Title: i18n.T("emails.withdraw_ask"), HelpText: i18n.T("emails.withdraw_help"), YesLabel: i18n.T("emails.withdraw"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+		func() { inv.sendInvitationEmails(protocol.SendInvitations{Withdraw: true}) })
+}
+
+// downloadPhoneList saves the participants' phone list on the device.
+func (inv *Pages) downloadPhoneList() {
+	inv.download(protocol.GetPhoneList.At(inv.meeting.ID), i18n.T("emails.phones_file"))
+}
+
+// openInviteeDeliveryStatus shows the delivery status of one person's invitation and the available actions.
+func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
+	h := inv.host
+	find := func() (protocol.Invitee, bool) {
+		n := slices.IndexFunc(inv.status.Value.People, func(p protocol.Invitee) bool { return p.Person == id })
+		if n < 0 {
+			return protocol.Invitee{}, false
+		}
+		return inv.status.Value.People[n], true
+	}
+	h.PushPanel(func() (any, bool) {
+		p, ok := find()
+		return []any{p, inv.status.Value.Text, inv.status.IsPending(), device.ErrorCode(inv.status.Err)}, ok
+	}, func() fyne.CanvasObject {
+		p, _ := find()
+		objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.JoinWithDots(p.Mail, p.Phone), widget.StyleBody),
+			widget.NewText(i18n.Join(". ", inv.stateLabel(inv.deliveryState(p)), deliveryDetails(p), describeHeldVersion(p)), widget.StyleBody)}
+		if p.Code != "" && p.ServerReply != "" {
+			objects = append(objects, widget.NewText(i18n.T("emails.server_said", p.ServerReply), widget.StyleSecondary))
+		}
+		key, which := "emails.send_one", protocol.SendInvitations{People: []meeting.PersonID{id}}
+		switch {
+		case inv.isCancelled():
+			key = "emails.send_cancel_one"
+		case inv.status.Value.Withdrawn && p.State != "":
+			key, which.Withdraw = "emails.withdraw_again", true
+		case p.State != "":
+			key = "emails.send_again"
+		}
+		again := widget.NewButton(i18n.T(key), widget.ButtonFilled, func() { h.Back(); inv.sendInvitationEmails(which) }).WithIcon(icons.Send)
+		again.SetEnabled(!inv.status.IsPending())
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("emails.copy_one"), widget.ButtonTinted, func() { h.Back(); inv.copyTextMessage(id) }).WithIcon(icons.Copy)}
+		if inv.isAvailable() && inv.status.Value.Mail && (p.Mail != "" || p.State != "") {
+			buttons = append(buttons, again)
+		}
+		if inv.services.Agenda.Meetings().CanAdminister {
+			buttons = append([]fyne.CanvasObject{widget.NewButton(i18n.T("emails.contact"), widget.ButtonTinted, func() { inv.editContact(p) }).WithIcon(icons.Pencil)}, buttons...)
+		}
+		var notices []fyne.CanvasObject
+		if inv.status.Err != nil {
+			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.status.Err), "", nil))
+		}
+		message := []fyne.CanvasObject{widget.NewText(i18n.T("emails.message"), widget.StyleStrong), widget.NewText(cmp.Or(p.Text, inv.status.Value.Text), widget.StyleBody)}
+		return pane.FormLayout(i18n.T("desk.column_delivery"), h.Back, pane.FooterWithNotices(widget.DialogButtons(buttons...), notices...), append(objects, message...)...)
+	})
+}
+
+// deliveryDetails returns the error or the send time of an invitation e-mail, or "" if there is nothing to add.
+func deliveryDetails(invitee protocol.Invitee) string {
+	switch {
+	case invitee.State == protocol.EmailRefused && (isMailServerError(invitee.Code) || invitee.Code == protocol.MailTryAgainLater):
+		return i18n.T("emails.late") // it was retried until it was too late
+	case invitee.Code != "" && i18n.HasTranslation("emails.why."+invitee.Code):
+		return i18n.T("emails.why." + invitee.Code)
+	case invitee.Code != "":
+		return invitee.ServerReply
+	case invitee.State == protocol.EmailSent:
+		at := invitee.At.In(workday.VietnamTimeZone)
+		return i18n.T("emails.at", datefmt.Time(at), datefmt.Date(at))
+	}
+	return ""
+}
+
+// isMailServerError reports whether code indicates a problem with the office's own mail server.
+func isMailServerError(code string) bool {
+	return slices.Contains([]string{protocol.MailNoServer, protocol.MailSignInFailed, protocol.MailSenderRejected, protocol.MailCertificateUntrusted,
+		protocol.MailNoEncryption, protocol.MailGreetingRejected, protocol.MailNotPermitted, protocol.MailHeld}, code)
+}
+
+// editContact fetches a person's current contact details and then opens the form that edits them. It does not use the
+// address in the invitee list, because that may be the outdated address to which an earlier e-mail was sent.
+func (inv *Pages) editContact(invitee protocol.Invitee) {
+	inv.latestContactEditNumber++
+	seq := inv.latestContactEditNumber
+	pane.Fetch(inv.host, protocol.ListContacts.At(), func(found protocol.Contacts, err error) {
+		if seq != inv.latestContactEditNumber || !inv.isShown {
+			return
+		}
+		if inv.status.Err = err; err == nil {
+			inv.openContactForm(invitee, found.Contacts[invitee.Person])
+		}
+		inv.host.Refresh()
+	})
+}
+
+func (inv *Pages) openContactForm(invitee protocol.Invitee, current roster.Contact) {
+	h := inv.host
+	f := form.New(h, "contact", string(invitee.Person))
+	mail, phone := deskui.AddContactInputs(f, current)
+	f.Save = func() error {
+		contact := roster.Contact{Mail: mail.Value(), Phone: phone.Value()}
+		h.Send(protocol.SaveContact.With(contact, string(invitee.Person)).Call, f.BeginRequest(inv.reloadStatus))
+		return nil
+	}
+	f.Open(i18n.T("emails.contact"), i18n.T("common.save"), widget.NewText(invitee.Name, widget.StyleHeading), mail.Field, phone.Field)
+}

@@ -1,0 +1,185 @@
+package homescreen
+
+import (
+	"cmp"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/home/inbox"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+// How many rows each list of the home screen shows.
+const maxInboxRows, maxStartedRows, maxScheduleRows = 4, 2, 4
+
+// Page is the home screen: the next meeting, the inbox, the documents being read and the coming meetings.
+type Page struct {
+	shell.LiveView
+	*Area
+	data   homeModel
+	scroll *widget.Scroll
+}
+
+type homeModel struct {
+	IsWide   bool
+	Office   string
+	Meetings agenda.MeetingsView
+	Next     nextMeeting
+	Inbox    []inbox.Row
+	Started  []agenda.ReadingListEntry
+	// HasWaitingBar means that something waits for the chair in the sitting, so an empty inbox must not deny it.
+	HasWaitingBar bool
+}
+
+// Model implements shell.View.
+func (v *Page) Model() any {
+	meetings, reading := v.Agenda.Meetings(), v.Agenda.ReadingList()
+	v.data = homeModel{Office: v.Shell.RoomName(), Meetings: meetings, Inbox: v.Inbox(meetings),
+		Next: v.loadNextMeeting(meetings.Next(), reading.PriorityDocuments), HasWaitingBar: v.Shell.HasFooter()}
+	v.data.IsWide = v.Shell.Window.Canvas().Size().Width >= theme.Scaled(pane.MinWidthForSidebar)
+	for _, e := range reading.Started[:min(len(reading.Started), maxStartedRows)] {
+		e.Document = withoutProgress(e.Document)
+		v.data.Started = append(v.data.Started, e)
+	}
+	return v.data
+}
+
+// Title implements shell.View.
+func (v *Page) Title() string { return i18n.T("place.home") }
+
+// TypedRune starts a search with the typed character.
+func (v *Page) TypedRune(r rune) {
+	if r == ' ' {
+		return
+	}
+	v.StartSearch()
+	if search, ok := v.Shell.TopView().(*searchPage); ok {
+		search.TypedRune(r)
+	}
+}
+
+// Draw implements shell.View.
+func (v *Page) Draw() fyne.CanvasObject {
+	column := widget.Column(theme.Gap)
+	if v.data.Next.ID != "" {
+		column.Add(v.buildNextMeeting())
+	} else {
+		column.Add(widget.NewPanel(v.emptyState(v.data.Meetings, v.deskButton(v.data.Meetings))))
+	}
+	lists := widget.Column(theme.Gap, append(v.buildInbox(), v.buildStarted()...)...)
+	if schedule := v.buildSchedule(); len(schedule) > 0 {
+		lists = pane.WithSideColumn(lists, widget.Column(theme.Gap, schedule...), 480, 330)
+	}
+	if v.data.Meetings.Loaded || len(v.data.Inbox) > 0 {
+		column.Add(lists)
+	}
+	padding := float32(28)
+	if v.Shell.IsCompact() {
+		padding = 16
+	}
+	pane.SetScrollContent(v.scroll, widget.MaxWidth(1280, widget.WithPadding(padding, 4, column)))
+	header := widget.MaxWidth(1280, widget.WithPadding(padding, padding/2-2, v.buildHeader()))
+	return widget.NewTopMiddleBottomLayout(header, v.Shell.WithStatus(v.scroll, v.data.Meetings.Status), nil)
+}
+
+func (v *Page) buildHeader() fyne.CanvasObject {
+	var search fyne.CanvasObject = widget.NewIconButton(icons.Search, i18n.T("common.search"), v.StartSearch).WithoutLabel()
+	if v.Shell.IsTinyWidth() { // the name would push the meeting off the screen
+		return widget.Row(0, 1, v.Shell.Mark(), widget.Column(0), search)
+	}
+	if v.Shell.IsCompact() {
+		return widget.Row(theme.Gap, 1, v.Shell.Mark(), widget.NewText(v.data.Office, widget.StyleStrong), search)
+	}
+	if v.data.IsWide {
+		search = widget.NewButton(i18n.T("common.search"), widget.ButtonTinted, v.StartSearch).WithIcon(icons.Search)
+	}
+	above := widget.NewText(display.JoinWithDots(v.data.Office, i18n.FormatDate(v.data.Meetings.Today)), widget.StyleSecondary)
+	return widget.Row(theme.Gap, 0, widget.Column(0, above, widget.NewText(v.greeting(), widget.StyleTitle)), search)
+}
+
+var greetingKeys = map[roster.Honorific]string{roster.Sir: "home.greeting_sir", roster.Madam: "home.greeting_madam",
+	roster.Comrade: "home.greeting_comrade"}
+
+// greeting uses the form of address of the next meeting, or else of the last one. A guest, and a person
+// without meetings, gets their recorded honorific or none.
+func (v *Page) greeting() string {
+	me, m := v.data.Meetings.Me, v.data.Next
+	if past := v.data.Meetings.Past; m.ID == "" && len(past) > 0 {
+		m.MeetingRow = past[0]
+	}
+	switch isGuest := m.IsGuest || slices.Contains(m.Roles, meeting.Guest); { // a meeting that is not loaded has only the roles
+	case m.FormOfAddress == meeting.Deputy && m.IsMember: // a council's staff are not deputies
+		return i18n.T("home.greeting_deputy", me.Name)
+	case m.ID != "" && cmp.Or(m.FormOfAddress, meeting.Comrade) == meeting.Comrade && !isGuest:
+		return i18n.T("home.greeting_comrade", me.Name)
+	}
+	return i18n.T(cmp.Or(greetingKeys[me.Honorific], "home.greeting"), me.Name)
+}
+
+// section returns rows below a heading, or nil if there are none.
+func section(heading string, rows ...fyne.CanvasObject) []fyne.CanvasObject {
+	if len(rows) == 0 {
+		return nil
+	}
+	return append([]fyne.CanvasObject{widget.Column(6, widget.Column(0), widget.NewText(heading, widget.StyleCardTitle))}, rows...)
+}
+
+func (v *Page) buildInbox() []fyne.CanvasObject {
+	all := v.data.Inbox
+	if len(all) == 0 && v.data.HasWaitingBar {
+		return nil
+	}
+	rows := v.inboxCards(all[:min(len(all), maxInboxRows)], v.data.Meetings.Today)
+	if len(all) > maxInboxRows {
+		rows = append(rows, widget.NewCard(widget.CardData{Title: i18n.T("inbox.all", len(all)), ShowChevron: true}, v.openInbox))
+	}
+	return section(i18n.T("inbox.title"), rows...)
+}
+
+func (v *Page) buildStarted() []fyne.CanvasObject {
+	var rows []fyne.CanvasObject
+	for _, e := range v.data.Started {
+		d := e.Document
+		data := widget.CardData{Title: d.Title, Subtitle: i18n.T("home.page", d.LastReadPage, d.PageCount), ShowChevron: true,
+			ClampsTitle: true, Leading: v.NewCover(e.MeetingID, d, fyne.NewSize(44, 60), nil)}
+		if e.NotedPages > 0 {
+			data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.N("home.noted_pages", e.NotedPages))
+		}
+		rows = append(rows, widget.NewCard(data, func() { v.OpenDocument(e.MeetingID, d.Item, d.ID) }))
+	}
+	return section(i18n.T("home.reading"), rows...)
+}
+
+// buildSchedule lists the dated meetings after the next one.
+func (v *Page) buildSchedule() []fyne.CanvasObject {
+	var rows []fyne.CanvasObject
+	for _, m := range slices.Concat(v.data.Meetings.Running, v.data.Meetings.Upcoming) {
+		if m.ID == v.data.Next.ID || m.Starts.IsZero() || len(rows) == maxScheduleRows {
+			continue
+		}
+		starts := m.Starts.Local()
+		when := datefmt.Time(starts)
+		if today := v.data.Meetings.Today; starts.Before(today) || starts.After(today.AddDate(0, 0, 21)) {
+			when = datefmt.TimeAndDate(starts) // the day alone is ambiguous
+		}
+		data := widget.CardData{Leading: newDayLabel(starts), Title: m.Title, ClampsTitle: true, ChipsBelow: true,
+			Subtitle: display.JoinWithDots(when, m.Place), Chips: v.stateChips(m)}
+		rows = append(rows, widget.NewCard(data, func() { v.openMeeting(m) }))
+	}
+	if len(rows) == 0 && v.data.Next.ID != "" && !v.Shell.IsCompact() {
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: i18n.T("home.all_meetings"), ShowChevron: true}
+		rows = append(rows, widget.NewCard(data, func() { v.Shell.OpenPlace(shell.PlaceMeetings) }))
+	}
+	return section(i18n.T("home.schedule"), rows...)
+}

@@ -1,0 +1,55 @@
+package homescreen
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/home/inbox"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/protocol"
+)
+
+// AddRestorePrompt registers a prompt that asks administrators what to do with the e-mails that wait after a restore.
+func (a *Area) AddRestorePrompt() {
+	shell.AddPrompt(a.Shell, a.Agenda.HeldMail, func(held protocol.HeldMail, postpone func()) fyne.CanvasObject {
+		answer := func(send bool) func() {
+			return func() {
+				a.Shell.Host.Send(protocol.ReleaseMail.With(protocol.MailRelease{Send: send}).Call, a.Shell.ShowCommandResult)
+			}
+		}
+		title := i18n.T("restored.mail_title", held.Count)
+		return widget.NewPanel(widget.Column(10,
+			widget.NewText(title, widget.StyleStrong),
+			widget.NewText(i18n.T("restored.mail_help", datefmt.TimeAndDate(held.BackupAt.In(time.Local))), widget.StyleSecondary),
+			widget.NewWrappingRow(theme.Gap,
+				widget.NewButton(i18n.T("restored.mail_send"), widget.ButtonTinted, answer(true)),
+				widget.NewButton(i18n.T("restored.mail_discard"), widget.ButtonTinted, answer(false)),
+				widget.NewButton(i18n.T("alone.later"), widget.ButtonPlain, postpone)),
+		)).WithColors(theme.NoticeBackground, theme.BorderColor).WithSummary(widget.NewBanner(widget.BannerNotice, title, "", nil))
+	})
+}
+
+// showRestoreReport opens a dialog that lists the changes to resend after a restore, and those already resent.
+func showRestoreReport(a *Area, _ inbox.Row) {
+	status := a.Agenda.Meetings().Status
+	var text []string
+	if !status.RestoredTo.IsZero() {
+		text = append(text, i18n.T("restored.server_to", datefmt.TimeAndDate(status.RestoredTo.Local())))
+	}
+	if status.ResentNotes > 0 {
+		text = append(text, i18n.N("restored.notes", status.ResentNotes))
+	}
+	if status.LostTitles != "" {
+		text = append(text, i18n.T("restored.lacks", status.LostTitles))
+	}
+	if status.MoreLostCount > 0 {
+		text = append(text, i18n.N("restored.more", status.MoreLostCount))
+	}
+	a.Shell.Confirm(widget.Confirmation{Title: i18n.T("restored.server"), HelpText: i18n.Join("\n", text...),
+		YesLabel: i18n.T("restored.understood"), NoLabel: i18n.T("alone.later")}, a.Agenda.DismissRestoreReport)
+}

@@ -1,0 +1,354 @@
+package homescreen
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/office/tasks"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+const (
+	// maxMeetingsWithoutFilters is the largest number of past meetings that are listed without filters and without
+	// grouping them by month.
+	maxMeetingsWithoutFilters = 8
+	// pastMeetingsPageSize is how many past meetings are listed initially, and how many the "show more" button adds.
+	pastMeetingsPageSize = 30
+	// maxFilterChoices is the maximum number of years, and also of meeting kinds, that the search offers as filters.
+	maxFilterChoices = 4
+)
+
+// StartSearch implements shell.SearchShortcutHandler for the screens of this package.
+func (a *Area) StartSearch() { a.Shell.OpenPlace(shell.PlaceSearch) }
+
+// OpenSearch shows the search page with the focus in its field.
+func (a *Area) OpenSearch() {
+	f := &searchPage{Area: a, scroll: pane.NewScroll()}
+	f.filter = f.snapshot().Filter
+	f.buildQueryField(f.resultsView.Phrase)
+	a.Shell.Push(f)
+	f.StartSearch()
+}
+
+// searchPage searches everything that the user may read, by text, year, kind and unit. It matches tasks itself; the other
+// results come from the SearchService.
+type searchPage struct {
+	shell.BaseView
+	*Area
+	queryField    *input.TextField
+	debounceTimer *time.Timer
+	filter        reader.MeetingFilter
+	resultsView   reader.MeetingSearchView
+	tasks         []tasks.TaskRow
+	showsAllTasks bool
+	destinations  []destination
+	scroll        *widget.Scroll
+}
+
+func (f *searchPage) Title() string { return i18n.T("common.search") }
+
+func (f *searchPage) StartSearch() { f.Shell.Window.Canvas().Focus(f.queryField.Focusable()) }
+
+func (f *searchPage) TypedRune(r rune) {
+	f.StartSearch()
+	f.queryField.Focusable().TypedRune(r)
+}
+
+func (f *searchPage) Close() {
+	f.stopDebounceTimer()
+	_ = f.Search.FindMeetings(reader.MeetingFilter{}, "") // ending a search cannot fail
+}
+
+func (f *searchPage) Model() any {
+	if f.tasks = nil; f.snapshot().Phrase != "" && f.filter == (reader.MeetingFilter{}) { // the filters select meetings
+		f.tasks = f.Tasks.Board().Find(f.resultsView.Phrase)
+	}
+	f.destinations = f.findDestinations(f.queryField.Text())
+	model := []any{f.resultsView, f.tasks}
+	for _, d := range f.destinations {
+		model = append(model, d.title)
+	}
+	return model
+}
+
+func (f *searchPage) Draw() fyne.CanvasObject {
+	objects := append([]fyne.CanvasObject{f.queryField}, filterChoices(f.Agenda.Meetings().Past, f.filter, f.setFilter)...)
+	if len(f.Search.OrganizationUnits()) > 1 {
+		objects = append(objects, f.buildUnitFilterButton())
+	}
+	if len(f.destinations) > 0 {
+		objects = slices.Insert(objects, 1, f.buildDestinations())
+	}
+	if f.resultsView.IsActive() {
+		objects = slices.Concat(objects, f.buildTasks(), f.buildResultList())
+	} else {
+		objects = append(objects, widget.NewText(i18n.T("search_meetings.help"), widget.StyleSecondary))
+	}
+	return f.Shell.ListPage(widget.PageHeader{Title: f.Title(), OnBack: f.Shell.GoBack}, agenda.Status{}, f.scroll, objects...)
+}
+
+// submit searches. With a mouse, where the search needs no Enter key, it goes to the only destination, if there is one.
+func (f *searchPage) submit(text string) {
+	if found := f.findDestinations(text); len(found) == 1 && theme.HasMouseDensity() {
+		found[0].open()
+		return
+	}
+	f.search()
+}
+
+// buildTasks lists the matching tasks. They come first, so that the server's later answer does not move them.
+func (f *searchPage) buildTasks() []fyne.CanvasObject {
+	const shownAtFirst = 3
+	var rows []fyne.CanvasObject
+	for i, r := range f.tasks {
+		if i == shownAtFirst && !f.showsAllTasks {
+			showAll := func() { f.showsAllTasks = true; f.Shell.Redraw() }
+			rows = append(rows, widget.NewCard(widget.CardData{Title: i18n.T("inbox.all", len(f.tasks))}, showAll))
+			break
+		}
+		rows = append(rows, f.TaskCard(r))
+	}
+	if len(rows) == 0 {
+		return nil
+	}
+	return section(i18n.T("place.tasks"), widget.Column(0, rows...))
+}
+
+// buildQueryField creates the search field with an initial text.
+func (f *searchPage) buildQueryField(text string) {
+	f.queryField = input.NewSearchField("search_meetings.hint")
+	f.queryField.SetText(text)
+	f.queryField.OnChanged = func(string) {
+		f.stopDebounceTimer()
+		f.debounceTimer = time.AfterFunc(display.SearchDebounceDelay, func() { mainthread.DoAfterTap(f.search) })
+	}
+	f.queryField.OnSubmitted = f.submit
+	f.queryField.OnCancelled = f.Shell.GoBack
+}
+
+func (f *searchPage) snapshot() reader.MeetingSearchView {
+	f.resultsView = f.Search.MeetingSearchResults()
+	return f.resultsView
+}
+
+// stopDebounceTimer cancels the pending debounced search.
+func (f *searchPage) stopDebounceTimer() {
+	if f.debounceTimer != nil {
+		f.debounceTimer.Stop()
+	}
+}
+
+// search runs the search. It does nothing if the previous search succeeded and neither the query nor the filter has
+// changed since then.
+func (f *searchPage) search() {
+	f.stopDebounceTimer()
+	if f.snapshot(); f.queryField.Text() == f.resultsView.Phrase && f.filter == f.resultsView.Filter && f.resultsView.ErrorCode == "" {
+		return
+	}
+	if f.Search.FindMeetings(f.filter, f.queryField.Text()) != nil {
+		f.queryField.SetError(i18n.T("search.invalid"))
+	}
+	f.Shell.Update()
+}
+
+// setFilter changes the filter and repeats the search.
+func (f *searchPage) setFilter(filter reader.MeetingFilter) {
+	f.filter = filter
+	if f.resultsView.IsActive() || filter.Unit != "" {
+		f.search()
+	}
+	f.Shell.Redraw()
+}
+
+// filterChoices returns the year and kind filters. A filter with fewer than two values is omitted.
+func filterChoices(past []agenda.MeetingRow, filter reader.MeetingFilter, set func(reader.MeetingFilter)) (out []fyne.CanvasObject) {
+	years, kinds := map[int]int{}, map[string]int{}
+	for _, m := range past {
+		if !m.Starts.IsZero() {
+			years[m.Starts.Local().Year()]++
+		}
+		if m.Kind != "" {
+			kinds[m.Kind]++
+		}
+	}
+	if len(years) > 1 {
+		all := slices.Sorted(maps.Keys(years))
+		slices.Reverse(all)
+		all = all[:min(len(all), maxFilterChoices)]
+		caption := []string{i18n.T("search_meetings.any_year")}
+		for _, y := range all {
+			caption = append(caption, strconv.Itoa(y))
+		}
+		out = append(out, input.NewChoice(caption, slices.Index(all, filter.Year)+1, func(i int) {
+			in := filter
+			in.Year = append([]int{0}, all...)[i]
+			set(in)
+		}))
+	}
+	if len(kinds) > 1 {
+		all := slices.SortedStableFunc(maps.Keys(kinds), func(a, b string) int { return cmp.Or(kinds[b]-kinds[a], cmp.Compare(a, b)) })
+		all = all[:min(len(all), maxFilterChoices)]
+		out = append(out, input.NewChoice(append([]string{i18n.T("search_meetings.any_kind")}, all...), slices.Index(all, filter.Kind)+1, func(i int) {
+			in := filter
+			in.Kind = append([]string{""}, all...)[i]
+			set(in)
+		}))
+	}
+	return out
+}
+
+// buildResultList returns the meetings that match the search. For each meeting, it shows the first few places where
+// the search text was found.
+func (f *searchPage) buildResultList() []fyne.CanvasObject {
+	v := f.resultsView
+	out := f.statusMessages()
+	for _, m := range v.Meetings {
+		if f.isDestination(m) {
+			continue
+		}
+		out = append(out, f.matchCard(m))
+		var rows []fyne.CanvasObject
+		pages, caption := 0, ""
+		for _, p := range m.Hits {
+			if p.In == protocol.HitInMeeting {
+				continue // already shown on the card
+			}
+			if label := display.SearchHitLabel(p); label != caption {
+				caption = label
+				rows = append(rows, widget.WithPadding(0, 4, widget.NewText(label, widget.StyleSecondary)))
+			}
+			number := ""
+			if p.Page > 0 {
+				number = strconv.Itoa(p.Page)
+			}
+			if p.In == protocol.HitInPage {
+				pages++
+			}
+			rows = append(rows, widget.NewExcerptRow(number, p.Before, p.Match, p.After, false, func() { f.openHit(m, p) }))
+		}
+		if m.Pages > pages && !m.External {
+			rows = append(rows, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("search_meetings.pages", m.Pages), widget.ButtonTinted, func() { f.OpenAllSearchHits(m.Meeting.ID, f.resultsView.Phrase) })))
+		}
+		if len(rows) > 0 {
+			out = append(out, widget.Column(0, rows...))
+		}
+	}
+	if v.HasMore && !v.IsSearching {
+		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonTinted, f.Search.FindMoreMeetings)))
+	}
+	return out
+}
+
+// isDestination reports whether a match only repeats a document that was found by its number.
+func (f *searchPage) isDestination(m protocol.MeetingMatch) bool {
+	return slices.ContainsFunc(f.destinations, func(d destination) bool { return d.meetingID == m.Meeting.ID }) && len(m.Hits) == 1 && m.Hits[0].Official != ""
+}
+
+// matchCard returns the row of the meeting, poll or shelf above its hits.
+func (f *searchPage) matchCard(m protocol.MeetingMatch) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Meeting.Title, ShowChevron: !m.External,
+		Subtitle: display.JoinWithDots(display.FormatSchedule(m.Meeting.Starts, m.Meeting.Ends), m.Meeting.Place)}
+	switch {
+	case m.External:
+		return widget.NewCard(data, nil)
+	case m.IsPoll():
+		data.Badge.Icon, data.Subtitle = icons.MessageSquareText, display.JoinWithDots(i18n.T("consultation.title"), data.Subtitle)
+	case meeting.IsShelfID(m.Meeting.ID):
+		data.Badge.Icon, data.Title = icons.Library, display.ShelfTitle(m.Meeting.ID != meeting.SharedShelfID)
+	}
+	return widget.NewCard(data, func() { f.OpenAgenda(m.Meeting.ID) })
+}
+
+func (f *searchPage) openHit(m protocol.MeetingMatch, hit protocol.MeetingHit) {
+	switch {
+	case hit.Official != "":
+		f.OpenOfficial(m.Meeting.ID, hit.OfficialRef(), hit.Page, m.External)
+	case m.IsPoll() && hit.Document == "":
+		f.OpenConsultation(m.Meeting.ID)
+	default:
+		f.OpenSearchHit(m.Meeting.ID, hit, f.resultsView.Phrase)
+	}
+}
+
+// statusMessages returns the progress, empty-result and error messages of the search.
+func (f *searchPage) statusMessages() (out []fyne.CanvasObject) {
+	v := f.resultsView
+	switch {
+	case v.ErrorCode != "":
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(v.ErrorCode), i18n.T("common.retry"), f.search))
+	case v.IsSearching && len(v.Meetings) == 0:
+		out = append(out, widget.NewText(i18n.T("search.busy"), widget.StyleSecondary))
+	case len(v.Meetings) == 0 && v.Phrase == "":
+		out = append(out, widget.NewText(i18n.T("search_meetings.none"), widget.StyleBody))
+	case len(v.Meetings)+len(f.tasks)+len(f.destinations) == 0:
+		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleBody))
+	}
+	if v.SearchedCacheOnly {
+		out = append(out, widget.NewBanner(widget.BannerOffline, i18n.T("search_meetings.kept"), "", nil))
+	}
+	return out
+}
+
+// buildUnitFilterButton returns the button that shows the unit filter and opens the unit picker.
+func (f *searchPage) buildUnitFilterButton() fyne.CanvasObject {
+	caption := f.filter.Unit
+	if caption == "" {
+		caption = i18n.T("search_meetings.any_unit")
+	}
+	return widget.NewWrappingRow(theme.Gap, widget.NewButton(caption, widget.ButtonTinted, func() {
+		f.Shell.Push(&organizationUnitPicker{page: f, scroll: pane.NewScroll()})
+	}).WithIcon(icons.ChevronDown))
+}
+
+// organizationUnitPicker is the screen for choosing the organizational unit by which meetings are filtered.
+type organizationUnitPicker struct {
+	shell.PanelView
+	page   *searchPage
+	units  []string
+	scroll *widget.Scroll
+}
+
+func (v *organizationUnitPicker) Model() any {
+	v.units = v.page.Search.OrganizationUnits()
+	return v.units
+}
+
+func (v *organizationUnitPicker) Title() string { return i18n.T("search_meetings.unit") }
+
+func (v *organizationUnitPicker) Draw() fyne.CanvasObject {
+	objects := []fyne.CanvasObject{v.row(i18n.T("search_meetings.any_unit"), "")}
+	for _, unit := range v.units {
+		objects = append(objects, v.row(unit, unit))
+	}
+	return widget.NewTopMiddleBottomLayout(v.page.Shell.Header(widget.PageHeader{Title: i18n.T("search_meetings.unit")}), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
+}
+
+func (v *organizationUnitPicker) row(caption, unit string) fyne.CanvasObject {
+	mark := widget.Badge{Icon: icons.Users}
+	if v.page.filter.Unit == unit {
+		mark = widget.Badge{ShowsCheckMark: true}
+	}
+	return widget.NewCard(widget.CardData{Badge: mark, Title: caption, Compact: true}, func() {
+		in := v.page.filter
+		in.Unit = unit
+		v.page.Shell.Pop()
+		v.page.setFilter(in)
+	})
+}

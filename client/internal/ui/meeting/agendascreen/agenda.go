@@ -1,0 +1,250 @@
+package agendascreen
+
+import (
+	"slices"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+)
+
+// Window widths at 100 % scale.
+const (
+	minSplitWidth      = 720 // from here, the selected item is beside the list
+	minLargeCoverWidth = 1160
+)
+
+// Page is the one page of a meeting, for every role.
+type Page struct {
+	shell.LiveView
+	*Area
+	MeetingID string
+
+	view agenda.MeetingView
+	tab  Tab
+	// section is the content of the tab. On the agenda it is the debate of the selected item.
+	section       display.Section
+	serviceCalls  display.Section
+	speakingNote  display.Section
+	notesSection  func() display.Section // nil until that tab is shown
+	desk          *secretaryDesk         // nil unless the user is a secretary and the program has the desk
+	floorControls display.RequestToSpeakControls
+	list          *itemList
+	scroll        *widget.Scroll // of the selected item, or of another tab
+
+	// chosenItem is the item that the user has selected. While it is "", the selection follows the sitting.
+	chosenItem meeting.ItemID
+	// openingItem is the item that was current when the page last came to the top.
+	openingItem meeting.ItemID
+	// showsItem is true while the selected item replaces the list in a narrow window.
+	showsItem bool
+	// followButton is the button that withFollowButton added in the last Draw, or nil.
+	followButton *widget.Button
+}
+
+func newAgendaPage(a *Area, meetingID string) *Page {
+	a.Device.OpenMeeting(meetingID)
+	return &Page{Area: a, MeetingID: meetingID, list: newItemList(), scroll: pane.NewScroll(),
+		floorControls: a.NewFloorControls(meetingID)}
+}
+
+// Place implements shell.PlacedView.
+func (v *Page) Place() shell.PlaceID { return shell.PlaceMeetings }
+
+// Close implements shell.View.
+func (v *Page) Close() {
+	v.closeDesk()
+	v.Agenda.MarkMeetingSeen(v.MeetingID)
+	v.Device.LeaveMeeting(v.MeetingID)
+}
+
+// Back implements shell.View. It returns to the list of items from whatever replaces it in a narrow window.
+func (v *Page) Back() bool {
+	if !v.hasStepBack() {
+		return false
+	}
+	v.chosenItem = ""
+	v.ShowTab(TabAgenda)
+	return true
+}
+
+func (v *Page) hasStepBack() bool {
+	return v.showsItem && !v.isWiderThan(minSplitWidth) || v.tab != TabAgenda && v.Shell.IsCompact()
+}
+
+func (v *Page) isWiderThan(width float32) bool {
+	return v.Shell.Window.Canvas().Size().Width >= theme.Scaled(width)
+}
+
+// Model returns the data that the page displays. It omits values that change too often: the seconds of the clock and
+// the download progress of single pages.
+func (v *Page) Model() any {
+	v.view = v.Agenda.Meeting(v.MeetingID)
+	if v.refreshDesk(); v.deskTab() != nil {
+		return v.deskModel()
+	}
+	if v.Shell.NeedsFullRedraw() {
+		v.list.forgetCards() // the language, scale or theme may have changed
+	}
+	if id := currentOrNextItem(v.view).ID; id != v.openingItem && (v.openingItem == "" || v.Shell.NeedsFullRedraw()) {
+		v.openingItem = id
+		v.list.reveal(v.SelectedItem().ID)
+	}
+	v.section, v.serviceCalls = v.tabSection(), v.ServiceCallSection(v.MeetingID)
+	v.speakingNote = v.SpeakingNoteSection(v.MeetingID, v.SelectedItem().ID)
+	m := v.view
+	m.Now, m.Items = time.Time{}, make([]agenda.ItemRow, len(v.view.Items))
+	for i, row := range v.view.Items {
+		m.Items[i] = roundItemTimeAndProgress(row)
+	}
+	model := []any{m, v.tab, v.chosenItem, v.showsItem, v.section.Model, v.serviceCalls.Model, v.floorControls.Model(),
+		v.speakingNote.Model, v.Requests.Announcements(v.MeetingID), v.Shell.Window.Canvas().Size().Width}
+	if v.desk != nil {
+		model = append(model, v.deskModel())
+	}
+	for _, item := range v.menu() {
+		model = append(model, item.Label)
+	}
+	return model
+}
+
+// currentOrNextItem returns the running item, or else the next one, or else the first that the user may read. It is zero for an
+// empty agenda.
+func currentOrNextItem(m agenda.MeetingView) agenda.ItemRow {
+	if len(m.Items) == 0 {
+		return agenda.ItemRow{}
+	}
+	at := slices.IndexFunc(m.Items, func(i agenda.ItemRow) bool { return i.IsCurrent })
+	if at < 0 && m.Phase != meeting.Closed {
+		at = slices.IndexFunc(m.Items, func(i agenda.ItemRow) bool {
+			return i.CanReadDocuments && (i.State == meeting.Waiting || i.State == meeting.Suspended)
+		})
+	}
+	if at < 0 {
+		at = slices.IndexFunc(m.Items, func(i agenda.ItemRow) bool { return i.CanReadDocuments })
+	}
+	return m.Items[max(at, 0)]
+}
+
+// SelectedItem returns the item whose details the agenda shows.
+func (v *Page) SelectedItem() agenda.ItemRow {
+	if at := slices.IndexFunc(v.view.Items, func(i agenda.ItemRow) bool { return i.ID == v.chosenItem }); at >= 0 {
+		return v.view.Items[at]
+	}
+	return currentOrNextItem(v.view)
+}
+
+func (v *Page) selectItem(id meeting.ItemID) {
+	v.tab, v.chosenItem, v.showsItem = TabAgenda, id, !v.isWiderThan(minSplitWidth)
+	v.scroll.ScrollToTop()
+	if id == v.view.CurrentItem && !v.showsItem {
+		v.chosenItem = ""
+	}
+	v.Shell.Update()
+}
+
+// Title implements shell.View.
+func (v *Page) Title() string { return display.JoinWithDots(v.roleLabel(), v.view.Title) }
+
+// Draw implements shell.View.
+func (v *Page) Draw() fyne.CanvasObject {
+	if !v.view.Exists {
+		return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: i18n.T("meetings.title")}),
+			pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildLoadingPlaceholder()...), nil)
+	}
+	v.followButton = nil
+	header, footer := v.buildBars()
+	return widget.NewTopMiddleBottomLayout(header, widget.WithNotices(v.buildBody(), pane.BannerStack(v.buildNotices())), footer)
+}
+
+func (v *Page) buildBody() fyne.CanvasObject {
+	switch {
+	case v.deskTab() != nil:
+		return v.deskTab().Object()
+	case v.tab != TabAgenda:
+		return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.section.Draw()...)
+	case len(v.view.Items) == 0:
+		return v.buildList()
+	case v.isWiderThan(minSplitWidth):
+		return container.New(splitLayout{}, v.buildList(), widget.Divider(), v.buildItem())
+	case v.showsItem:
+		return v.buildItem()
+	}
+	return v.buildList()
+}
+
+// buildNotices returns the lasting states, which lie over the bottom of the page.
+func (v *Page) buildNotices() []fyne.CanvasObject {
+	out := append(v.Shell.StatusBanners(v.view.Status), v.floorControls.Banner(), v.AnnouncementBanner(v.MeetingID))
+	state := ""
+	switch m := v.view; {
+	case m.CancellationReason != "":
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.Join(": ", i18n.T("schedule.cancelled"), m.CancellationReason), "", nil))
+	case !m.BreakEndsAt.IsZero():
+		state = i18n.T("meetings.paused_until", datefmt.Time(m.BreakEndsAt.Local()))
+	case m.Phase == meeting.Paused:
+		state = i18n.T("meetings.paused")
+	case m.CurrentItemHidden:
+		state = i18n.T("state.restricted_now")
+	}
+	if state != "" {
+		out = append(out, widget.NewBanner(widget.BannerInfo, state, "", nil))
+	}
+	return slices.DeleteFunc(append(out, v.serviceCalls.Draw()...), func(o fyne.CanvasObject) bool { return o == nil })
+}
+
+// roundItemTimeAndProgress rounds the used time and download progress of an item to the precision shown on screen.
+func roundItemTimeAndProgress(i agenda.ItemRow) agenda.ItemRow {
+	i.UsedTime = i.UsedTime.Truncate(time.Minute)
+	i.Documents = display.RoundDownloadProgress(i.Documents)
+	return i
+}
+
+// roleLabel returns the label of the user's highest role in the meeting.
+func (v *Page) roleLabel() string {
+	switch {
+	case !v.view.Exists:
+		return ""
+	case v.view.Me.HasRole(meeting.Projector):
+		return i18n.T("role.projector")
+	case v.view.Me.HasRole(meeting.Chair):
+		return i18n.T("role.chair")
+	case v.view.Me.HasRole(meeting.Secretary):
+		return i18n.T("role.secretary")
+	case v.view.Me.IsGuest():
+		return i18n.T("role.guest")
+	case v.view.Me.Member:
+		return i18n.T("role.member")
+	}
+	return i18n.T("role.delegate")
+}
+
+// StartSearch implements shell.SearchShortcutHandler.
+func (v *Page) StartSearch() {
+	v.OpenSearch(v.MeetingID)
+}
+
+// buildLoadingPlaceholder returns the content shown while the meeting is loading or unavailable.
+func (v *Page) buildLoadingPlaceholder() []fyne.CanvasObject {
+	out := v.Shell.StatusBanners(v.view.Status)
+	switch {
+	case v.view.UnavailableErrorCode != "":
+		leave := widget.NewButton(i18n.T("meetings.title"), widget.ButtonTinted, v.Shell.Pop)
+		return append(out, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), i18n.Refusal(v.view.UnavailableErrorCode), leave))
+	case v.view.Status.ConnState == session.ConnOffline:
+		return append(out, widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil))
+	}
+	return append(out, widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil))
+}

@@ -1,0 +1,212 @@
+package agendascreen
+
+import (
+	"cmp"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+)
+
+// secretaryDesk is what a secretary's role adds to the page.
+type secretaryDesk struct {
+	shell.MeetingDesk
+	tabs map[Tab]pane.Tab
+}
+
+// stepProvider is a tab that knows the next step after the sitting. NextStep is also called while the tab is not shown.
+type stepProvider interface{ NextStep() pane.Step }
+
+// refreshDesk makes the desk follow the user's role, and updates the tab that is shown.
+func (v *Page) refreshDesk() {
+	if !v.view.IsSecretary || v.NewDesk == nil {
+		v.closeDesk()
+	} else if v.desk == nil {
+		v.openDesk()
+	}
+	if v.view.Exists && !slices.ContainsFunc(v.tabs(), func(t tabInfo) bool { return t.id == v.tab }) {
+		v.tab = TabAgenda
+	}
+	if v.desk != nil {
+		v.desk.Refresh()
+	}
+	if tab := v.deskTab(); tab != nil {
+		tab.Refresh()
+	}
+}
+
+func (v *Page) openDesk() {
+	d := &secretaryDesk{tabs: map[Tab]pane.Tab{}}
+	d.MeetingDesk = v.NewDesk(v.MeetingID, func(wanted pane.Tab) {
+		for id, tab := range d.tabs {
+			if tab == wanted {
+				v.ShowTab(id)
+			}
+		}
+	})
+	d.tabs[TabAgenda], d.tabs[TabPeople], d.tabs[TabInvitation] = d.Tabs()
+	for id, create := range v.NewDeskTab {
+		d.tabs[id] = create(v.MeetingID, func() { v.ShowTab(id) })
+	}
+	v.desk = d
+}
+
+func (v *Page) closeDesk() {
+	if v.desk == nil {
+		return
+	}
+	for _, tab := range v.desk.tabs {
+		if t, ok := tab.(interface{ Close() }); ok {
+			t.Close()
+		}
+	}
+	v.desk.Close()
+	v.desk = nil
+}
+
+// deskTab returns the tab that is shown if it is one of the desk, or else nil.
+func (v *Page) deskTab() pane.Tab {
+	if v.desk == nil {
+		return nil
+	}
+	return v.desk.tabs[v.tab]
+}
+
+// deskModel returns what the header and the notices show. The tabs redraw themselves.
+func (v *Page) deskModel() any {
+	m, step := v.view, v.deskStep()
+	v.serviceCalls = v.ServiceCallSection(v.MeetingID)
+	model := []any{m.Title, m.Phase, m.PhaseTranslationKey, m.BodyName, m.ParticipantCount, scheduleText(m), m.BreakEndsAt, m.CurrentItemHidden,
+		m.Status.ConnState, m.Status.CacheFailing, len(v.Shell.StatusBanners(m.Status)), nextStep(m), v.tab, step.Label, step.Missing, step.Run == nil,
+		v.serviceCalls.Model, v.floorControls.Model(), v.Requests.Announcements(v.MeetingID), v.Shell.Window.Canvas().Size().Width}
+	if m.Status.ConnState == session.ConnOffline { // the banner counts them
+		model = append(model, m.Status.PendingCommands)
+	}
+	for _, item := range v.menu() {
+		model = append(model, item.Label)
+	}
+	return model
+}
+
+// deskStep returns the secretary's next step, from the first draft to the archive. On the meeting day, chairing comes
+// first, and so does checking in if there is room for only one button.
+func (v *Page) deskStep() pane.Step {
+	switch m := v.view; {
+	case v.desk == nil:
+	case m.Phase == meeting.Closed && m.CancellationReason == "":
+		return v.stepAfterClosing()
+	case m.Phase == meeting.Draft || m.Phase == meeting.Closed:
+		return v.desk.NextStep()
+	case m.IsPostponed():
+		return pane.Step{Missing: i18n.T("desk.awaits_date")}
+	case agenda.IsSittingInProgress(m.Phase):
+		if vote := v.desk.NextStep(); vote.Run != nil && nextStep(m) != stepChair {
+			return vote
+		}
+		return v.proceedingsStep("desk.step_record", "")
+	default:
+		step := v.desk.NextStep()
+		if t, ok := v.desk.tabs[TabDocuments].(stepProvider); ok && m.Phase == meeting.Published && (step.Run != nil || v.tab == TabDocuments) {
+			if signing := t.NextStep(); signing.Run != nil || signing.Missing != "" && v.tab == TabDocuments {
+				return signing // issuing the invitation also sends it
+			}
+		}
+		if step.Run == nil {
+			step = v.proceedingsStep("attendance.title", step.Missing)
+		}
+		return step
+	}
+	return pane.Step{}
+}
+
+// stepAfterClosing returns the step of the documents or of the dossier, with a reminder of what the user may have forgotten.
+func (v *Page) stepAfterClosing() (step pane.Step) {
+	for _, id := range []Tab{TabDocuments, TabDossier} {
+		if t, ok := v.desk.tabs[id].(stepProvider); ok && step.Label == "" && step.Missing == "" {
+			step = t.NextStep()
+		}
+	}
+	reminder := func(id Tab) string {
+		if t, ok := v.desk.tabs[id].(interface{ Reminder() string }); ok {
+			return t.Reminder()
+		}
+		return ""
+	}
+	step.Missing = cmp.Or(reminder(TabProceedings), step.Missing, reminder(TabDocuments))
+	return step
+}
+
+// proceedingsStep leads to the tab for the sitting, unless that is shown or the user has a step as a participant.
+func (v *Page) proceedingsStep(labelKey, missing string) pane.Step {
+	switch own := nextStep(v.view); {
+	case own == stepChair, own == stepCheckIn && !v.Shell.ShowsTables():
+		return pane.Step{}
+	case v.tab == TabProceedings && own == stepNone && !agenda.IsSittingInProgress(v.view.Phase) && v.view.CancellationReason == "":
+		if v.view.Phase == meeting.Adjourned {
+			return pane.Step{Missing: i18n.T("desk.awaits_next_sitting")}
+		}
+		return pane.Step{Missing: i18n.T("desk.awaits_opening")}
+	case v.tab == TabProceedings:
+		return pane.Step{}
+	}
+	return pane.Step{Label: i18n.T(labelKey), Missing: missing, Run: func() { v.ShowTab(TabProceedings) }}
+}
+
+// deskActions returns what is missing and the button of a step. The button runs the step that is current when it is pressed.
+func (v *Page) deskActions(step pane.Step) (out []fyne.CanvasObject) {
+	if step.Missing != "" && (step.Run == nil || !v.Shell.IsCompact()) {
+		style := widget.StyleSecondary
+		style.MaxLines, style.Align = 2, fyne.TextAlignTrailing
+		out = append(out, widget.NewText(step.Missing, style))
+	}
+	if step.Run != nil {
+		out = append(out, widget.NewButton(i18n.T("desk.next_step", step.Label), widget.ButtonFilled, func() {
+			if now := v.deskStep(); now.Label == step.Label && now.Run != nil {
+				now.Run()
+			}
+		}))
+	}
+	return out
+}
+
+// withSpeakAction puts the request to speak, if there is one, at the start of a menu.
+func (v *Page) withSpeakAction(menu []widget.MenuItem) []widget.MenuItem {
+	if speak := v.floorControls.Action(); speak.Run != nil {
+		return slices.Insert(menu, 0, speak)
+	}
+	return menu
+}
+
+// addDeskTitle replaces the date below the title, which the agenda's tab shows, with the body and the phase.
+func (v *Page) addDeskTitle(h *widget.PageHeader) {
+	if v.desk == nil {
+		return
+	}
+	kind := widget.ChipNeutral
+	if v.view.Phase == meeting.Open {
+		kind = widget.ChipPositive
+	}
+	h.Subtitle, h.Context = "", i18n.Join(" › ", i18n.T("meetings.title"), v.view.BodyName)
+	h.Chip = widget.NewChip(i18n.T(v.view.PhaseTranslationKey), kind)
+}
+
+// Undo implements shell.UndoRedoHandler.
+func (v *Page) Undo() {
+	if v.desk != nil {
+		v.desk.Undo()
+	}
+}
+
+// Redo implements shell.UndoRedoHandler.
+func (v *Page) Redo() {
+	if v.desk != nil {
+		v.desk.Redo()
+	}
+}

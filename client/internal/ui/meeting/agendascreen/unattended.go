@@ -1,0 +1,48 @@
+package agendascreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/sitting/chair"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
+)
+
+// AddAbsentChairPrompt registers a prompt that asks the user to take over a meeting. It appears when the device of the
+// person who runs the meeting is offline.
+func (a *Area) AddAbsentChairPrompt() {
+	shell.AddPrompt(a.Shell, a.Chair.ChairAbsence, a.buildAbsentChairPanel)
+}
+
+func (a *Area) buildAbsentChairPanel(absence chair.ChairAbsence, postpone func()) fyne.CanvasObject {
+	help, yes := "alone.secretary_help", "alone.cover"
+	if absence.UserCanPreside {
+		help, yes = "alone.chair_help", "alone.preside"
+	}
+	title := i18n.T("alone.title", absence.ChairName, datefmt.Time(absence.Since.Local()))
+	return widget.NewPanel(widget.Column(10,
+		widget.NewText(display.MeetingAndItem(absence.MeetingTitle, absence.ItemNumber), widget.StyleSecondary),
+		widget.NewText(title, widget.StyleStrong),
+		widget.NewText(i18n.T(help), widget.StyleSecondary),
+		widget.NewWrappingRow(theme.Gap,
+			widget.NewButton(i18n.T(yes), widget.ButtonTinted, func() { a.continueMeetingWithoutChair(absence) }),
+			widget.NewButton(i18n.T("alone.later"), widget.ButtonPlain, postpone),
+		))).WithColors(theme.NoticeBackground, theme.BorderColor).WithSummary(widget.NewBanner(widget.BannerNotice, title, "", nil))
+}
+
+// continueMeetingWithoutChair lets the user take over a meeting whose chair is offline, and then opens the chair's
+// control screen.
+func (a *Area) continueMeetingWithoutChair(absence chair.ChairAbsence) {
+	if err := a.Chair.ContinueWithoutChair(absence); err != nil {
+		a.Shell.ShowCommandResult(err)
+		return
+	}
+	if a.OpenChairConsole != nil {
+		a.OpenChairConsole(absence.Meeting)
+	}
+	a.Shell.Update()
+}

@@ -1,0 +1,190 @@
+package consultationscreen
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/office/consultations"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+)
+
+func (v *page) send(cmd meeting.Command) { v.Shell.ShowCommandResult(v.Commands.Submit(v.id, cmd)) }
+
+func (v *page) confirm(titleKey, help, yesKey string, onYes func()) {
+	v.Shell.Confirm(widget.Confirmation{Title: i18n.T(titleKey), HelpText: help, YesLabel: i18n.T(yesKey), NoLabel: i18n.T("common.cancel")}, onYes)
+}
+
+// menu returns the actions with which secretaries and leaders run a consultation. While it is open, the next step is first.
+func (v *page) menu() (out []widget.MenuItem) {
+	c := v.view
+	add := func(condition bool, key string, icon icons.Name, action func()) {
+		if condition {
+			out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: action})
+		}
+	}
+	runs := (c.IsSecretary || c.IsLeader) && c.Stage == meeting.StageOpen
+	add(runs && !c.CanClose, "consultation.remind", icons.Bell, func() {
+		if err := v.Commands.Submit(v.id, meeting.RemindConsulted{}); err != nil {
+			v.Shell.ShowCommandResult(err)
+			return
+		}
+		v.Shell.ShowSent(c.Status, "consultation.reminder_sent")
+	})
+	add(c.CanClose, "consultation.close", icons.Check, func() {
+		v.confirm("consultation.close_ask", i18n.T("consultation.close_help"), "consultation.close", func() { v.send(meeting.CloseConsultation{}) })
+	})
+	add(runs, "consultation.extend", icons.Clock, func() {
+		v.confirm("consultation.extend_ask", i18n.T("consultation.extend_help"), "consultation.extend", func() { v.Shell.ShowCommandResult(v.Consultations.Extend(v.id, 1)) })
+	})
+	add(managesMembers(c), "consultation.cancel", icons.Trash2, func() {
+		v.askForReason("consultation.cancel", "consultation.reason", meeting.MaxScheduleReason, func(reason string) meeting.Command { return meeting.Cancel{Reason: reason} })
+	})
+	return out
+}
+
+func managesMembers(c consultations.View) bool { return c.IsSecretary && c.Stage == meeting.StageOpen }
+
+// draftButtons returns a secretary's way to the editor, or nil.
+func (v *page) draftButtons() []fyne.CanvasObject {
+	switch c := v.view; {
+	case !c.IsSecretary || v.OpenEditor == nil:
+	case c.IsDraft():
+		return []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.edit"), widget.ButtonFilled, func() { v.Edit(v.id) }).WithIcon(icons.Pencil)}
+	case c.Stage == meeting.StageSubmitted:
+		return []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.withdraw"), widget.ButtonTinted, func() {
+			if v.view.Status.ConnState != session.ConnLive && !c.IsUnsent { // the leader could approve the old text meanwhile
+				v.Shell.ShowToast(i18n.T("consultation.withdraw_offline"))
+				return
+			}
+			if err := v.Commands.Submit(v.id, meeting.ReturnConsultation{Submission: c.Submissions}); err != nil {
+				v.Shell.ShowCommandResult(err)
+				return
+			}
+			v.Edit(v.id)
+		}).WithIcon(icons.Undo2)}
+	}
+	return nil
+}
+
+// approvalButtons returns a leader's buttons for a submitted draft, or nil.
+func (v *page) approvalButtons() []fyne.CanvasObject {
+	c := v.view
+	if !c.IsLeader || c.Stage != meeting.StageSubmitted || c.IsUnsent {
+		return nil
+	}
+	return []fyne.CanvasObject{
+		widget.NewButton(i18n.T("issuing.return"), widget.ButtonTinted, func() {
+			v.askForReason("issuing.return", "consultation.return_reason", meeting.MaxReason, func(reason string) meeting.Command {
+				return meeting.ReturnConsultation{Submission: c.Submissions, Reason: reason}
+			})
+		}).WithIcon(icons.Undo2),
+		widget.NewButton(i18n.T("consultation.approve"), widget.ButtonFilled, func() {
+			help := i18n.T("consultation.approve_help", len(c.Members)-len(c.RecusedNames), display.FormatDateTime(c.Deadline))
+			if c.Rule.WithoutBody {
+				help = i18n.Join("\n\n", help, i18n.T("consultation.without_body"))
+			} else if c.LacksMemberList && c.Rule.IsBinding() {
+				help = i18n.Join("\n\n", help, i18n.T("consultation.without_member_list"))
+			}
+			v.confirm("consultation.approve_ask", help, "consultation.approve", func() { v.send(meeting.SendConsultation{Submission: c.Submissions}) })
+		}).WithIcon(icons.Send),
+	}
+}
+
+func (v *page) askForReason(titleKey, labelKey string, maxRunes int, command func(reason string) meeting.Command) {
+	v.Shell.Push(&reasonForm{Area: v.Area, id: v.id, titleKey: titleKey, labelKey: labelKey, maxRunes: maxRunes, command: command, scroll: pane.NewScroll()})
+}
+
+// reasonForm asks for the reason of a command, and sends it.
+type reasonForm struct {
+	shell.PanelView
+	shell.TextFieldWithDraft
+	*Area
+	id, titleKey, labelKey string
+	maxRunes               int
+	command                func(reason string) meeting.Command
+	scroll                 *widget.Scroll
+}
+
+func (v *reasonForm) Title() string { return i18n.T(v.titleKey) }
+
+func (v *reasonForm) Model() any { return i18n.CurrentLanguage() }
+
+func (v *reasonForm) Draw() fyne.CanvasObject {
+	v.EnsureField(v.Shell, v.titleKey+"/"+v.id, func() *input.TextField { return input.NewTextArea(i18n.T(v.labelKey), "", 4) })
+	send := widget.NewButton(v.Title(), widget.ButtonFilled, func() {
+		if !v.SubmitText(v.maxRunes, func(reason string) error { return v.Commands.Submit(v.id, v.command(reason)) }) {
+			v.scroll.Refresh() // the error text under the field changes the layout
+			return
+		}
+		v.Draft.Discard()
+		v.Shell.Pop()
+	})
+	return v.Shell.FormPage(v.scroll, []fyne.CanvasObject{v.Field}, send)
+}
+
+// memberPage shows a secretary the answers of one member, and lets the member leave or rejoin.
+type memberPage struct {
+	shell.PanelView
+	*Area
+	id     string
+	person meeting.PersonID
+	member consultations.Member
+	view   consultations.View
+	scroll *widget.Scroll
+}
+
+func (v *memberPage) Title() string { return v.member.Name }
+
+func (v *memberPage) Model() any {
+	c := v.Consultations.Consultation(v.id)
+	if at := slices.IndexFunc(c.Members, func(m consultations.Member) bool { return m.ID == v.person }); at >= 0 {
+		v.member, v.view = c.Members[at], c
+	}
+	return []any{v.member, v.view.Stage}
+}
+
+func (v *memberPage) Draw() fyne.CanvasObject {
+	m, h := v.member, widget.PageHeader{Title: v.Title()}
+	objects := slices.Concat(v.buildAnswer(v.id, v.view.Questions, m.Answer), v.buildAnswer(v.id, v.view.Questions, m.LateAnswer))
+	if len(objects) == 0 {
+		objects = append(objects, secondaryText(i18n.T("consultation.not_answered")))
+	}
+	if m.HasLeft {
+		objects = slices.Insert(objects, 0, fyne.CanvasObject(widget.NewText(i18n.T("consultation.left"), widget.StyleStrong)))
+	}
+	switch {
+	case !managesMembers(v.view):
+	case !m.HasLeft:
+		h.Actions = append(h.Actions, widget.NewButton(i18n.T("consultation.leave"), widget.ButtonTinted, v.leave))
+	case m.CanRejoin:
+		h.Actions = append(h.Actions, widget.NewButton(i18n.T("consultation.rejoin"), widget.ButtonTinted, v.rejoin))
+	default:
+		objects = append(objects, secondaryText(i18n.T("desk.not_in_roster")))
+	}
+	return v.Shell.ActionPage(h, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...))
+}
+
+func (v *memberPage) leave() {
+	ask := widget.Confirmation{Title: i18n.T("consultation.leave_ask", v.member.Name), HelpText: i18n.T("consultation.leave_help"),
+		YesLabel: i18n.T("consultation.leave"), NoLabel: i18n.T("common.cancel"), Destructive: true}
+	v.Shell.Confirm(ask, func() {
+		v.Shell.ShowCommandResult(v.Commands.Submit(v.id, meeting.RemoveParticipant{Person: v.person}))
+	})
+}
+
+func (v *memberPage) rejoin() {
+	p := meeting.Participant{Person: v.person, Name: v.member.Name, Member: true}
+	if v.person == v.view.Sent.By {
+		p = p.WithRole(meeting.Chair)
+	}
+	v.Shell.ShowCommandResult(v.Commands.Submit(v.id, meeting.SetParticipant{Participant: p}))
+}

@@ -1,0 +1,248 @@
+package consultationscreen
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/office/consultations"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/protocol"
+)
+
+// choices are the answers to every question, in the order of poll.Ballot.Marks.
+var choices = poll.StandardAnswers(poll.AnswerSetOpinion, true)
+
+// answerForm is the part of the page in which the user answers.
+type answerForm struct {
+	page *page
+	// marks holds the index of the choice for each question, or -1. remarks holds the text fields.
+	marks      []int
+	remarks    []*input.TextField
+	draft      *pane.Draft
+	savedState *input.TextField // never shown; it puts marks and file into the draft
+	file       secretariat.AnswerFile
+	fileUpload desk.Upload // for its warnings
+	problem    string      // why the answer was last not sent
+}
+
+// newAnswerForm starts from an earlier answer, which may be zero. The text, choices and file are saved as a draft. Sending does
+// not delete that draft, so the text survives a refusal by the server.
+func newAnswerForm(v *page, earlier secretariat.Answer) *answerForm {
+	f := &answerForm{page: v, file: earlier.File}
+	for n := range v.view.Questions {
+		field, mark := input.NewTextArea("", "", 2), -1
+		if field.OnCancelled = v.Shell.GoBack; n < len(earlier.Ballots) {
+			mark = earlier.Ballots[n].Marks[0]
+			field.SetText(earlier.Ballots[n].Remark)
+		}
+		f.marks, f.remarks = append(f.marks, mark), append(f.remarks, field)
+	}
+	f.savedState, v.newestForm = input.NewTextField("", ""), f
+	f.saveState()
+	f.draft = pane.NewDraft(v.Shell.Drafts, "consultation/answer/"+v.id, append(slices.Clip(f.remarks), f.savedState)...)
+	_ = json.Unmarshal([]byte(f.savedState.Text()), &[]any{&f.marks, &f.file}) // written by saveState
+	return f
+}
+
+func (f *answerForm) saveState() {
+	data, _ := json.Marshal([]any{f.marks, f.file}) // cannot fail for integers and strings
+	f.savedState.SetText(string(data))
+}
+
+func (f *answerForm) model() any {
+	if f == nil {
+		return nil
+	}
+	return []any{slices.Clone(f.marks), f.file}
+}
+
+func (f *answerForm) change(apply func()) {
+	f.page.Shell.HideToastWithText(f.problem)
+	apply()
+	f.saveState()
+	f.page.Shell.Update()
+}
+
+// build returns the questions. Each always has its text field, so that no choice moves the next question.
+func (f *answerForm) build() []fyne.CanvasObject {
+	v := f.page
+	out := []fyne.CanvasObject{heading(i18n.T("consultation.questions"))}
+	var labels []string
+	for _, option := range choices {
+		labels = append(labels, option.LabelPhrase().Render(i18n.T))
+	}
+	for n, q := range v.view.Questions {
+		out = append(out, questionText(n, q), input.NewChoice(labels, f.marks[n], func(i int) { f.change(func() { f.marks[n] = i }) }))
+		f.remarks[n].SetLabel(i18n.T("consultation.remark"))
+		out = append(out, f.remarks[n])
+	}
+	return append(out, f.buildFile()...)
+}
+
+func (f *answerForm) buildFile() (out []fyne.CanvasObject) {
+	v := f.page
+	for _, u := range v.uploads {
+		out = append(out, display.UploadRow(v.Shell, u, v.Uploads.CancelUpload, v.Uploads.RetryUpload))
+	}
+	switch pick := v.Shell.Options.PickFiles; {
+	case f.file.Hash != "":
+		remove := widget.NewButton(i18n.T("consultation.remove_file"), widget.ButtonTinted, func() { f.change(func() { f.file = secretariat.AnswerFile{} }) })
+		out = append(out, widget.NewText(i18n.T("consultation.file", f.file.Name), widget.StyleBody), widget.NewWrappingRow(theme.Gap, remove.WithIcon(icons.Trash2)))
+		out = append(out, display.UploadBanner(f.fileUpload)...)
+	case pick != nil && len(v.uploads) == 0:
+		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("consultation.attach"), widget.ButtonTinted, func() { pick(false, f.upload) }).WithIcon(icons.Upload)))
+	}
+	return out
+}
+
+func (f *answerForm) upload(files []desk.File) {
+	if len(files) == 0 {
+		return
+	}
+	f.page.Consultations.UploadAnswerFile(f.page.id, files[0], func(file secretariat.AnswerFile, upload desk.Upload) {
+		mainthread.DoAfterTap(func() {
+			if newest := f.page.newestForm; newest.page.id == f.page.id { // the user may have left the page and come back
+				f = newest
+			}
+			f.change(func() { f.file, f.fileUpload = file, upload })
+		})
+	})
+	f.page.Shell.Update()
+}
+
+func (f *answerForm) buttons() []fyne.CanvasObject {
+	v := f.page
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.send_answer"), widget.ButtonFilled, f.send).WithIcon(icons.Send)}
+	if len(v.view.Answer.Ballots) > 0 || !v.view.AcceptsAnswers {
+		buttons = slices.Insert(buttons, 0, fyne.CanvasObject(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
+			f.change(func() { f.draft.Discard(); v.form = nil })
+		})))
+	}
+	return buttons
+}
+
+// ballots returns the answer, or what is missing from it. It scrolls to a missing text.
+func (f *answerForm) ballots() (ballots []poll.Ballot, problem string) {
+	total := 0
+	for n, mark := range f.marks {
+		remark := strings.TrimSpace(f.remarks[n].Text())
+		length := utf8.RuneCountInString(remark)
+		switch total += length; {
+		case mark < 0:
+			return nil, i18n.T("consultation.choose", n+1)
+		case choices[mark].Side == poll.Neutral && remark == "" && f.file.Hash == "":
+			f.page.scroll.KeepVisible(f.remarks[n])
+			return nil, i18n.T("consultation.write_opinion", n+1)
+		case length > poll.MaxRemarkLen || total > meeting.MaxAnswerText:
+			return nil, i18n.T("consultation.too_long")
+		}
+		ballots = append(ballots, poll.Ballot{Marks: []int{mark}, Remark: remark})
+	}
+	if len(f.page.uploads) > 0 {
+		return nil, i18n.T("consultation.wait_for_file")
+	}
+	return ballots, ""
+}
+
+func (f *answerForm) send() {
+	v := f.page
+	ballots, problem := f.ballots()
+	if problem == "" {
+		// With Late, an answer that reaches the server after the end is passed to the secretaries instead of refused.
+		err := v.Commands.Submit(v.id, meeting.AnswerConsultation{Ballots: ballots, File: f.file, Late: true})
+		if err != nil {
+			problem = i18n.ErrorMessage(err)
+		}
+	}
+	if problem != "" {
+		f.problem = problem
+		v.Shell.ShowError(problem)
+		return
+	}
+
+	f.change(func() {
+		v.form = nil
+		v.scroll.ScrollToTop() // where the banner says whether the server has it
+	})
+}
+
+// buildOwnAnswers shows the files of the user's answer and their late answer, and the ways to change and sign it.
+func (v *page) buildOwnAnswers() []fyne.CanvasObject {
+	c := v.view
+	if !c.IsAsked || c.Stage == meeting.StageCancelled {
+		return nil
+	}
+	out := v.buildAnswer(v.id, c.Questions, c.LateAnswer)
+	button := func(key string, icon icons.Name, action func()) *widget.Button {
+		return widget.NewButton(i18n.T(key), widget.ButtonTinted, action).WithIcon(icon)
+	}
+	edit := func() { v.form = newAnswerForm(v, c.Answer); v.Shell.Update() }
+	switch {
+	case c.AcceptsAnswers && len(c.Answer.Ballots) > 0:
+		buttons := widget.NewWrappingRow(theme.Gap, button("consultation.change_answer", icons.Pencil, edit))
+		if v.OpenSignDialog != nil && !c.Answer.IsSigned() {
+			sign := button("consultation.sign", icons.KeyRound, v.sign)
+			sign.SetEnabled(!c.IsUnsent && c.Status.ConnState == session.ConnLive)
+			buttons.Add(sign)
+		}
+		out = slices.Concat(out, v.buildAnswerFiles(v.id, c.Answer), []fyne.CanvasObject{buttons})
+	case !c.AcceptsAnswers && len(c.Answer.Ballots)+len(c.LateAnswer.Ballots) == 0:
+		out = append(out, widget.NewWrappingRow(theme.Gap, button("consultation.answer_anyway", icons.Pencil, edit)))
+	}
+	return out
+}
+
+func (v *page) sign() {
+	pane.Fetch(v.Shell.Host, protocol.CreateAnswerForm.At(v.id), func(target protocol.SigningTarget, err error) {
+		if err != nil {
+			v.Shell.ShowCommandResult(err)
+		} else if top, _ := v.Shell.TopView().(*page); top == v {
+			v.OpenSignDialog(v.id, target, v.view.Title)
+		}
+	})
+}
+
+// buildAnswer shows a whole answer with its files, or nothing if it is zero.
+func (a *Area) buildAnswer(id string, questions []consultations.Question, answer secretariat.Answer) []fyne.CanvasObject {
+	if len(answer.Ballots) != len(questions) || len(questions) == 0 {
+		return nil
+	}
+	titleKey := "consultation.answer_of"
+	if answer.Late {
+		titleKey = "consultation.late_answer_of"
+	}
+	out := []fyne.CanvasObject{heading(i18n.T(titleKey, display.FormatDateTime(answer.At)))}
+	for n, q := range questions {
+		out = append(out, widget.NewPanel(widget.Column(8, questionText(n, q), ballotText(i18n.T("consultation.answer"), answer.Ballots[n]))))
+	}
+	return append(out, a.buildAnswerFiles(id, answer)...)
+}
+
+func (a *Area) buildAnswerFiles(id string, answer secretariat.Answer) (out []fyne.CanvasObject) {
+	add := func(hash, title string, icon icons.Name) {
+		if hash != "" {
+			out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, ShowChevron: true}, func() {
+				a.OpenFile(title, session.DocumentRef{Meeting: id, Item: meeting.ConsultationItem, Hash: hash})
+			}))
+		}
+	}
+	add(answer.File.Hash, answer.File.Name, icons.FileText)
+	add(answer.Form.Signed.Hash, i18n.T("consultation.signed_form", answer.Form.Signature.Name), icons.ShieldCheck)
+	return out
+}

@@ -1,0 +1,236 @@
+package taskscreen
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/office/tasks"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
+)
+
+// openAssignTaskForm opens the form for assigning a task, prefilled from draft. The assignee and due date are parsed
+// from the description as the user types.
+func (a *Area) openAssignTaskForm(draft tasks.TaskDraft) {
+	v := &assignTaskForm{Area: a, initialDraft: draft, taskDraft: draft, scroll: pane.NewScroll()}
+	if g := v.loadCandidates(); draft.Assigner == "" && !g.CanAssignInOwnName && len(g.ChairsUserMayAssignFor) > 0 {
+		v.taskDraft.Assigner = g.ChairsUserMayAssignFor[0].ID
+	}
+	v.initialParse.lead, v.initialParse.helpers, v.initialParse.due = a.Assign.ParseTaskSentence(draft.Description, draft.Source)
+	a.Shell.Push(v)
+	if draft.Description == "" {
+		a.Shell.Window.Canvas().Focus(v.Field.Focusable())
+	}
+}
+
+// assignTaskForm is the screen for assigning a task. The section with the people and the due date is redrawn without
+// the description field, so the cursor stays in place while the user types.
+type assignTaskForm struct {
+	shell.PanelView
+	shell.TextFieldWithDraft
+	*Area
+	initialDraft    tasks.TaskDraft // the values with which the form was opened
+	taskDraft       tasks.TaskDraft
+	fieldsSetByUser struct{ lead, due bool } // chosen by the user, so no longer parsed from the text
+	initialParse    struct {                 // of the initial description; while the text agrees with it, the values of initialDraft apply
+		lead    meeting.PersonID
+		helpers []meeting.PersonID
+		due     string
+	}
+	candidates       tasks.AssignOptions
+	scroll           *widget.Scroll
+	detailsComponent *pane.Component
+}
+
+func (v *assignTaskForm) Title() string {
+	if v.initialDraft.Parent != "" {
+		return i18n.T("task.do.part")
+	}
+	if v.initialDraft.Revises != "" {
+		return i18n.T("task.revise")
+	}
+	return i18n.T("task.give")
+}
+
+func (v *assignTaskForm) Model() any {
+	v.candidates = v.loadCandidates()
+	if v.detailsComponent != nil && v.Language == i18n.CurrentLanguage() {
+		v.refreshDetails()
+	}
+	return []any{i18n.CurrentLanguage(), theme.Scale(), v.candidates.CanAssign}
+}
+
+// loadCandidates returns the possible assignees and assigners.
+func (v *assignTaskForm) loadCandidates() tasks.AssignOptions {
+	if v.initialDraft.Parent != "" {
+		return v.Assign.SubtaskAssignOptions(v.initialDraft.Parent)
+	}
+	return v.Assign.TaskAssignOptions()
+}
+
+// draftStorageKey returns the storage key of the description draft.
+func (v *assignTaskForm) draftStorageKey() string {
+	if v.initialDraft.Parent != "" {
+		return actionDraftStorageKey(v.initialDraft.Parent, "task.do.part")
+	}
+	if d := v.initialDraft; d.Revises != "" {
+		return actionDraftStorageKey(d.Revises, "task.revise/"+strconv.Itoa(d.Source.Conclusion))
+	}
+	d := v.initialDraft
+	return fmt.Sprintf("task-new/%s/%s/%x", d.Source.Meeting, d.Source.Item, sha256.Sum256([]byte(d.Description)))
+}
+
+func (v *assignTaskForm) Draw() fyne.CanvasObject {
+	if !v.candidates.CanAssign {
+		top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
+		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("task.not_yours"), i18n.T("task.not_yours_help"), nil)), nil)
+	}
+	before := v.Field
+	v.EnsureField(v.Shell, v.draftStorageKey(), func() *input.TextField {
+		lines := commentFieldLines
+		if v.Shell.IsTinyWidth() {
+			lines = 2
+		}
+		text := input.NewTextArea(i18n.T("task.what"), "", lines)
+		text.SetHelp(i18n.T("task.what_help"))
+		text.OnChanged = func(string) { v.parseDescription() }
+		text.OnSubmitted = func(string) { v.submit() }
+		return text
+	})
+	if v.Field != before && v.Field.Text() == "" {
+		v.Draft.Prefill(v.initialDraft.Description)
+	}
+	v.detailsComponent = pane.NewComponent()
+	give := widget.NewButton(i18n.T("task.give_now"), widget.ButtonFilled, v.submit).WithIcon(icons.Send)
+	objects := []fyne.CanvasObject{v.Field, v.detailsComponent.Object()}
+	if parent, exists := v.Tasks.Task(v.initialDraft.Parent); exists {
+		objects = append([]fyne.CanvasObject{widget.NewText(taskTitle(parent.Task), widget.StyleStrong.Colored(theme.SecondaryTextColor))}, objects...)
+	}
+	if old, exists := v.Tasks.Task(v.initialDraft.Revises); exists {
+		give.SetLabel(i18n.T("common.save"))
+		help := i18n.T("desk.proposed_instead", old.Description)
+		if old.Description == v.initialDraft.Description {
+			help = i18n.T("task.revise_help")
+		}
+		objects = append([]fyne.CanvasObject{widget.NewText(help, widget.StyleSecondary)}, objects...)
+	}
+	page := v.Shell.FormPage(v.scroll, objects, give)
+	v.parseDescription()
+	return page
+}
+
+// parseDescription fills in the assignee, helpers and due date from the text, unless the user has chosen them.
+func (v *assignTaskForm) parseDescription() {
+	lead, helpers, due := v.Assign.ParseTaskSentence(v.Field.Text(), v.initialDraft.Source)
+	if v.initialDraft.Assignee != "" && (lead == "" || lead == v.initialParse.lead) {
+		if lead == "" || slices.Equal(helpers, v.initialParse.helpers) {
+			helpers = slices.Clone(v.initialDraft.Helpers)
+		}
+		lead = v.initialDraft.Assignee
+	}
+	if due == v.initialParse.due && v.initialDraft.Revises != "" {
+		due = ""
+	}
+	if !v.fieldsSetByUser.lead {
+		isCandidate := func(id meeting.PersonID) bool { return indexOfPerson(v.candidates.People, id) >= 0 }
+		if v.taskDraft.Assignee = lead; !isCandidate(lead) {
+			v.taskDraft.Assignee = ""
+		}
+		v.taskDraft.Helpers = slices.DeleteFunc(helpers, func(id meeting.PersonID) bool { return !isCandidate(id) })
+	}
+	if !v.fieldsSetByUser.due {
+		v.taskDraft.DueDate = cmp.Or(due, v.initialDraft.DueDate)
+	}
+	if v.detailsComponent != nil {
+		v.refreshDetails()
+	}
+}
+
+func (v *assignTaskForm) refreshDetails() {
+	if v.detailsComponent.RebuildIfChanged([]any{v.taskDraft, v.candidates}, v.buildDetails) {
+		v.scroll.Refresh()
+	}
+}
+
+// buildDetails builds the fields for the assignee, helpers, due date and assigner.
+func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
+	d, people := &v.taskDraft, recentFirst(v.candidates)
+	choose := func(id meeting.PersonID) {
+		d.Assignee, v.fieldsSetByUser.lead = id, true
+		d.Helpers = slices.DeleteFunc(slices.Clone(d.Helpers), func(h meeting.PersonID) bool { return h == id })
+		v.Shell.Redraw()
+	}
+	objects := []fyne.CanvasObject{personField("task.lead", people, d.Assignee, choose)}
+	if d.Assignee == "" && len(v.candidates.RecentAssignees) > 0 { // shortcuts that save opening the menu
+		recent := widget.NewWrappingRow(theme.Gap)
+		for _, p := range v.candidates.RecentAssignees {
+			recent.Add(widget.NewButton(p.Name, widget.ButtonTinted, func() { choose(p.ID) }).WithIcon(icons.User))
+		}
+		objects = append(objects, recent)
+	}
+	objects = append(objects, helpersField(people, d.Assignee, d.Helpers, func(helpers []meeting.PersonID) {
+		d.Helpers, v.fieldsSetByUser.lead = helpers, true
+		v.Shell.Redraw()
+	}), v.dueDateField(d.DueDate, func(due string) {
+		d.DueDate, v.fieldsSetByUser.due = due, true
+		v.Shell.Redraw()
+	}))
+	if len(v.candidates.ChairsUserMayAssignFor) > 0 && d.Revises == "" {
+		objects = append(objects, v.assignerField())
+	}
+	return widget.Column(theme.Gap, objects...)
+}
+
+// assignerField lets a secretary choose on whose behalf the task is assigned.
+func (v *assignTaskForm) assignerField() fyne.CanvasObject {
+	me, people := v.Agenda.Meetings().Me, v.candidates.ChairsUserMayAssignFor
+	if v.candidates.CanAssignInOwnName {
+		people = append([]device.PersonRow{me}, people...)
+	}
+	return personField("task.giver", people, cmp.Or(v.taskDraft.Assigner, me.ID), func(id meeting.PersonID) {
+		if v.taskDraft.Assigner = id; id == me.ID {
+			v.taskDraft.Assigner = ""
+		}
+		v.Shell.Redraw()
+	})
+}
+
+func (v *assignTaskForm) submit() {
+	if v.taskDraft.Assignee == "" && strings.TrimSpace(v.Field.Text()) != "" {
+		v.Shell.ShowToast(i18n.T("task.choose_lead"))
+		return
+	}
+	if !v.SubmitText(task.MaxText, func(text string) error {
+		v.taskDraft.Description = text
+		_, err := v.Assign.AssignTask(v.taskDraft)
+		return err
+	}) {
+		v.scroll.Refresh()
+		return
+	}
+	v.Draft.Discard()
+	v.Shell.Pop()
+	if v.taskDraft.Revises != "" {
+		v.Shell.ShowSent(v.Agenda.Meetings().Status, "task.sent")
+		return
+	}
+	assignee := ""
+	if at := indexOfPerson(v.candidates.People, v.taskDraft.Assignee); at >= 0 {
+		assignee = v.candidates.People[at].Name
+	}
+	v.Shell.ShowSent(v.Agenda.Meetings().Status, "task.given_to", assignee)
+}

@@ -1,0 +1,220 @@
+package officialscreen
+
+import (
+	"reflect"
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/sitting/minutes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+const (
+	saveDelay    = 1500 * time.Millisecond // after the last keystroke
+	retryDelay   = 4 * time.Second
+	pollInterval = 10 * time.Second // for changes by others, while the editor is open
+)
+
+// documentKey identifies a generated document.
+type documentKey struct {
+	meetingID string
+	ref       meeting.OfficialRef
+}
+
+func (k documentKey) draftName() string {
+	return "text/" + k.meetingID + "/" + string(k.ref.Type) + "/" + string(k.ref.Item) + "/" + k.ref.Key
+}
+
+// autosaver keeps the edits of one document on the device and sends them to the server, one request at a time. It
+// outlives the editor until the server has all edits. It runs on the main goroutine.
+type autosaver struct {
+	area  *Area
+	key   documentKey
+	owner string // see Area.currentUser
+	edits *minutes.TextEdits
+	draft string // what the device has stored
+
+	editorOpen  bool
+	loaded      bool  // the server's text has arrived at least once
+	stale       bool  // the text must be fetched again
+	busy        bool  // a request is in progress
+	err         error // of the latest request, if it will be retried
+	revision    int   // increases whenever the passages may have changed
+	cancelTimer func()
+	serverText  protocol.ReportText
+	// textVersion increases whenever the server's text has changed.
+	textVersion int
+	waiters     []func(saved bool)
+}
+
+// currentUser identifies the signed-in user and the room, so that one user's edits are never sent for another.
+func (a *Area) currentUser() string {
+	return a.Shell.RoomName() + "/" + string(a.Agenda.Meetings().Me.ID)
+}
+
+// autosaverFor returns the autosaver of a document. A new one starts with the edits that were left on the device.
+func (a *Area) autosaverFor(key documentKey) *autosaver {
+	if s := a.autosavers[key]; s != nil && s.isActive() {
+		return s
+	}
+	draft := a.Shell.Drafts.LoadDraft(key.draftName())
+	s := &autosaver{area: a, key: key, owner: a.currentUser(), edits: minutes.RestoreTextEdits(draft), draft: draft, stale: true, cancelTimer: func() {}}
+	if a.autosavers == nil {
+		a.autosavers = map[documentKey]*autosaver{}
+	}
+	a.autosavers[key] = s
+	return s
+}
+
+// afterEditsAreSaved calls f once the server has all of this device's edits of a document. If they cannot be sent now,
+// it tells the user instead.
+func (a *Area) afterEditsAreSaved(key documentKey, f func()) {
+	s := a.autosaverFor(key)
+	if !s.edits.HasUnsaved() {
+		f()
+		return
+	}
+	s.waiters = append(s.waiters, func(saved bool) {
+		if saved {
+			f()
+		} else {
+			a.Shell.ShowToast(i18n.T("editor.not_saved"))
+		}
+	})
+	s.sync()
+}
+
+// isActive reports whether the user whose edits these are is still signed in.
+func (s *autosaver) isActive() bool {
+	a := s.area
+	return !a.Shell.IsClosed() && a.Shell.Stage() == device.StageSignedIn && a.autosavers[s.key] == s && s.owner == a.currentUser()
+}
+
+// changed stores the edits on the device, and sends them after the delay.
+func (s *autosaver) changed(delay time.Duration) {
+	s.saveDraft()
+	s.schedule(delay, s.sync)
+}
+
+func (s *autosaver) saveDraft() {
+	s.revision++
+	if draft := s.edits.Draft(); draft != s.draft {
+		s.draft = draft
+		s.area.Shell.Drafts.SaveDraft(s.key.draftName(), draft)
+	}
+}
+
+// schedule replaces the timer.
+func (s *autosaver) schedule(delay time.Duration, f func()) {
+	s.cancelTimer()
+	if s.area.afterFunc != nil {
+		s.cancelTimer = s.area.afterFunc(delay, f)
+		return
+	}
+	timer := time.AfterFunc(delay, func() {
+		if !s.area.Shell.IsClosed() {
+			mainthread.Do(f)
+		}
+	})
+	s.cancelTimer = func() { timer.Stop() }
+}
+
+// reload fetches the text again, and then sends any edits.
+func (s *autosaver) reload() {
+	s.stale = true
+	s.sync()
+}
+
+// sync starts the next request, unless one is in progress.
+func (s *autosaver) sync() {
+	if s.busy || !s.isActive() {
+		return
+	}
+	k := s.key
+	if s.stale {
+		s.busy, s.stale = true, false
+		pane.Fetch(s.area.Shell.Host, protocol.GetReportText.At(k.meetingID, string(k.ref.Type)).ForDocument(k.ref), s.onResponse(s.handleText))
+		return
+	}
+	if c, ok := s.edits.NextChange(); ok {
+		s.busy = true
+		s.saveDraft() // it now records that the change may be on the server
+		pane.Fetch(s.area.Shell.Host, protocol.EditReportText.With(c, k.meetingID, string(k.ref.Type)).ForDocument(k.ref),
+			s.onResponse(func(t protocol.ReportText, err error) { s.handleSave(c, t, err) }))
+		return
+	}
+	s.notifyWaiters()
+	if s.editorOpen {
+		s.schedule(pollInterval, func() { // the editor fetches the text if it is shown, or when it is shown again
+			s.stale = true
+			s.area.Shell.Update()
+		})
+	}
+}
+
+// onResponse returns a callback that runs handle, unless the user has signed out.
+func (s *autosaver) onResponse(handle func(protocol.ReportText, error)) func(protocol.ReportText, error) {
+	return func(t protocol.ReportText, err error) {
+		if s.busy = false; s.isActive() {
+			if err == nil && !reflect.DeepEqual(t, s.serverText) {
+				s.serverText = t
+				s.textVersion++
+			}
+			handle(t, err)
+			s.saveDraft()
+			s.area.Shell.Update()
+		}
+	}
+}
+
+func (s *autosaver) handleText(t protocol.ReportText, err error) {
+	if s.err = err; err != nil {
+		s.retryLater()
+		return
+	}
+	s.loaded = true
+	s.edits.SetServerText(t)
+	s.sync()
+}
+
+func (s *autosaver) handleSave(c protocol.PassageChange, t protocol.ReportText, err error) {
+	s.err = nil
+	switch code := device.ErrorCode(err); meeting.Code(code) {
+	case "":
+		s.edits.Acknowledge(c, t)
+		if s.edits.HasUnsaved() && s.editorOpen && len(s.waiters) == 0 { // the user is still typing
+			s.schedule(saveDelay, s.sync)
+			return
+		}
+		s.sync()
+	case meeting.ChangedSinceRead:
+		s.reload()
+	case meeting.NotFound, meeting.NotAllowed, meeting.Invalid, meeting.TooMany, meeting.BadState, protocol.CodeTooLarge:
+		s.edits.Reject(c, code)
+		s.reload()
+	default:
+		s.err = err
+		s.retryLater()
+	}
+}
+
+// retryLater fetches the text again after a delay, which shows whether a request without a response was stored.
+func (s *autosaver) retryLater() {
+	s.stale = true
+	s.notifyWaiters()
+	if s.editorOpen || s.edits.HasUnsaved() {
+		s.schedule(retryDelay, s.sync)
+	}
+}
+
+func (s *autosaver) notifyWaiters() {
+	waiters := s.waiters
+	s.waiters = nil
+	for _, f := range waiters {
+		f(!s.edits.HasUnsaved())
+	}
+}

@@ -1,0 +1,9 @@
+package officialscreen_test
+
+import (
+	"testing"
+
+	"phonghop/client/internal/ui/app/apptest"
+)
+
+func TestMain(m *testing.M) { apptest.Main(m) }

@@ -1,0 +1,294 @@
+package officialscreen
+
+import (
+	"slices"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/client/internal/ui/kit/clock"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/official/issuingform"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/protocol"
+)
+
+// actionButton describes the button of an officialdocs.Action.
+type actionButton struct {
+	labelKey    string
+	icon        icons.Name
+	run         func(*document)
+	needsServer bool
+}
+
+var actionButtons = map[officialdocs.Action]actionButton{
+	officialdocs.ActionEdit:             {"reports.open", icons.Pencil, (*document).edit, false},
+	officialdocs.ActionSubmit:           {"issuing.submit", icons.Send, (*document).submit, true},
+	officialdocs.ActionRequestComments:  {"issuing.request_comments", icons.Users, (*document).requestComments, true},
+	officialdocs.ActionComment:          {"issuing.comment", icons.Pencil, (*document).openCommentForm, false},
+	officialdocs.ActionApprove:          {"issuing.approve", icons.Check, (*document).approve, true},
+	officialdocs.ActionReturn:           {"issuing.return", icons.Undo2, (*document).openReturnForm, false},
+	officialdocs.ActionSign:             {"issuing.sign", icons.KeyRound, (*document).sign, true},
+	officialdocs.ActionDownload:         {"issuing.download", icons.Download, (*document).download, true},
+	officialdocs.ActionUploadSigned:     {"issuing.upload_signed", icons.Upload, (*document).uploadSigned, true},
+	officialdocs.ActionNumber:           {"issuing.number", icons.List, (*document).openNumberForm, true},
+	officialdocs.ActionAttachScan:       {"issuing.attach_scan", icons.ScanText, (*document).attachScan, true},
+	officialdocs.ActionIssue:            {"issuing.issue", icons.Send, (*document).issue, true},
+	officialdocs.ActionIssueWithoutMail: {"issuing.issue_without_mail", icons.Check, (*document).issueWithoutMail, true},
+	officialdocs.ActionTimestamp:        {"issuing.timestamp", icons.Clock, (*document).addTimestamp, true},
+	officialdocs.ActionDownloadArchival: {"issuing.download_archival", icons.Download, (*document).downloadArchival, true},
+	officialdocs.ActionCorrect:          {"issuing.correct", icons.RotateCcw, (*document).openCorrectionForm, false},
+	officialdocs.ActionChooseIssuing:    {"issuing.choose_issuing", icons.UserCheck, (*document).openIssuingForm, true},
+	officialdocs.ActionFillBlanks:       {"issuing.fill_blanks", icons.Pencil, (*document).openBlanksForm, true},
+	officialdocs.ActionUploadText:       {"issuing.upload_text", icons.Upload, (*document).uploadText, true},
+	officialdocs.ActionUseTemplate:      {"issuing.use_template", icons.FileText, func(v *document) { v.resetText(true) }, true},
+	officialdocs.ActionResetText:        {"issuing.reset_text", icons.RotateCcw, func(v *document) { v.resetText(false) }, true},
+	officialdocs.ActionRemove:           {"issuing.remove", icons.Trash2, (*document).remove, false},
+}
+
+// buildButtons returns the buttons of the actions that this device supports. If fillFirst is true, the first one is
+// the screen's primary button.
+func (v *document) buildButtons(actions []officialdocs.Action, fillFirst bool) (out []fyne.CanvasObject) {
+	for _, a := range actions {
+		if !v.supports(a) {
+			continue
+		}
+		kind, spec := widget.ButtonTinted, actionButtons[a]
+		if fillFirst && len(out) == 0 {
+			kind = widget.ButtonFilled
+		}
+		b := widget.NewButton(i18n.T(v.labelKey(a)), kind, func() { v.run(a) }).WithIcon(spec.icon)
+		b.SetEnabled(v.isEnabled(a))
+		out = append(out, b)
+	}
+	return out
+}
+
+// signingActions are those by which a signature or the seal gets onto a document, on a device or on paper.
+var signingActions = []officialdocs.Action{officialdocs.ActionSign, officialdocs.ActionNumber, officialdocs.ActionUploadSigned}
+
+// run takes an action. Before a signature or the seal, it asks if the document states a doubtful result.
+func (v *document) run(a officialdocs.Action) {
+	take := func() { actionButtons[a].run(v) }
+	doubts := v.doubtsAboutResults()
+	if doubts == "" || !slices.Contains(signingActions, a) {
+		take()
+		return
+	}
+
+	v.Shell.Confirm(widget.Confirmation{
+		Title:    i18n.T("issuing.check_result"),
+		HelpText: doubts,
+		YesLabel: i18n.T("issuing.continue_anyway"),
+		NoLabel:  i18n.T("common.cancel"),
+	}, take)
+}
+
+// doubtsAboutResults returns the text of the warnings that have DoubtsResult, or "".
+func (v *document) doubtsAboutResults() (text string) {
+	for _, w := range v.warnings {
+		if w.DoubtsResult {
+			text = i18n.Join("\n\n", text, i18n.T(w.Key, w.List))
+		}
+	}
+	return text
+}
+
+func (v *document) isEnabled(a officialdocs.Action) bool {
+	cannotBeRead := a == officialdocs.ActionApprove && !v.pages.IsLoaded()
+	return v.busyKey == "" && (v.view.InSync || !actionButtons[a].needsServer) && !cannotBeRead
+}
+
+// fileActions returns the downloads of a draft, including all edits, or the action that files an issued document.
+func (v *document) fileActions() (out []widget.MenuItem) {
+	m := v.view
+	if m.State == official.Issued && !m.IsExternal && !v.Agenda.Meetings().Me.IsOutsider {
+		return []widget.MenuItem{{Icon: icons.FolderOpen, Label: i18n.T("library.add_official"), Run: func() { v.AddToLibrary(m.Target) }}}
+	}
+	if !m.Viewer.IsSecretary && !m.Viewer.IsChair || !m.IsGenerated || !m.Approved.At.IsZero() || v.Shell.Options.SaveFile == nil {
+		return nil
+	}
+	add := func(labelKey, format string, usesTemplate bool) {
+		request := protocol.GetReport.At(v.meetingID, string(v.ref.Type)+"."+format).ForDocument(v.ref).Flag("custom_template", usesTemplate)
+		out = append(out, widget.MenuItem{Icon: icons.Download, Label: i18n.T(labelKey), Run: func() {
+			v.afterSaving(func() { v.Shell.Download(request, "") })
+		}})
+	}
+	add("reports.draft_pdf", "pdf", false)
+	if add("reports.draft_word", "docx", false); m.HasTemplate && m.Ref.Key == "" {
+		add("reports.word_own", "docx", true)
+	}
+	return out
+}
+
+func (v *document) supports(a officialdocs.Action) bool {
+	switch a {
+	case officialdocs.ActionSign:
+		return v.OpenSignDialog != nil
+	case officialdocs.ActionDownload, officialdocs.ActionDownloadArchival:
+		return v.Shell.Options.SaveFile != nil
+	case officialdocs.ActionUploadSigned, officialdocs.ActionAttachScan, officialdocs.ActionUploadText:
+		return v.Shell.Options.PickFiles != nil
+	}
+	return true
+}
+
+// labelKey returns the translation key of an action's label, which for some actions depends on the document's state.
+func (v *document) labelKey(a officialdocs.Action) string {
+	switch m := v.view; {
+	case a == officialdocs.ActionSubmit && (m.State == official.Submitted || m.Returned):
+		return "issuing.resubmit"
+	case a == officialdocs.ActionRequestComments && !m.CommentsUntil.IsZero():
+		return "issuing.move_deadline"
+	case a == officialdocs.ActionSign && m.SignerRole == official.Seal:
+		return "issuing.seal"
+	case a == officialdocs.ActionNumber && m.Number != "":
+		return "issuing.change_number"
+	case a == officialdocs.ActionNumber && m.Step != official.StepNumber:
+		return "issuing.sign_on_paper"
+	case a == officialdocs.ActionAttachScan && m.HasScan:
+		return "issuing.replace_scan"
+	}
+	return actionButtons[a].labelKey
+}
+
+// startRequest disables the buttons and shows the text with the given key. It returns the callback for the request's
+// result, which is safe to call from any goroutine.
+func (v *document) startRequest(busyKey string) func(error) {
+	v.busyKey, v.failure = busyKey, ""
+	v.Shell.Update()
+	return func(err error) {
+		mainthread.DoAfterTap(func() {
+			if v.busyKey = ""; err != nil {
+				v.failure = failureText(err)
+				v.scroll.ScrollToTop()
+			}
+			if err != nil && !v.isShown() {
+				v.Shell.ShowToast(v.failure)
+			}
+			v.Shell.Update()
+		})
+	}
+}
+
+// afterSaving calls f once the server has this device's edits of the text.
+func (v *document) afterSaving(f func()) {
+	v.afterEditsAreSaved(documentKey{v.meetingID, v.ref}, f)
+}
+
+// beforeSubmitting is like afterSaving, but asks first if there are warnings.
+func (v *document) beforeSubmitting(f func()) {
+	if len(v.warnings) == 0 {
+		v.afterSaving(f)
+		return
+	}
+	help := ""
+	for _, w := range v.warnings {
+		help = i18n.Join("\n\n", help, i18n.T(w.Key, w.List))
+	}
+	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("issuing.check_first"), HelpText: help,
+		YesLabel: i18n.T("issuing.submit_anyway"), NoLabel: i18n.T("common.cancel")}, func() { v.afterSaving(f) })
+}
+
+func (v *document) submit() {
+	t := v.view.Target
+	v.beforeSubmitting(func() { v.Official.Submit(t, time.Time{}, v.startRequest("issuing.busy")) })
+}
+
+func (v *document) requestComments() { v.beforeSubmitting(v.openDeadlineForm) }
+
+// approve asks first, because approving freezes the text. It reads the target at once, so that the answer applies to the
+// file that was on the screen, even if another version arrives meanwhile.
+func (v *document) approve() {
+	t := v.view.Target
+	name := i18n.JoinWithDots(v.Title(), v.view.MeetingTitle)
+	question := widget.Confirmation{
+		Title:    i18n.T("issuing.approve_ask"),
+		HelpText: i18n.Join("\n\n", name, i18n.T("issuing.approve_help"), v.includedConclusionsText()),
+		YesLabel: i18n.T("issuing.approve"),
+		NoLabel:  i18n.T("common.cancel"),
+	}
+	v.Shell.Confirm(question, func() { v.Official.Approve(t, v.startRequest("issuing.busy")) })
+}
+
+func (v *document) sign() {
+	v.failure = ""
+	var onPaper func()
+	if slices.Contains(v.view.MainActions, officialdocs.ActionNumber) && v.view.Number == "" {
+		onPaper = v.openNumberForm
+	} else if slices.Contains(v.view.MainActions, officialdocs.ActionAttachScan) {
+		onPaper = v.download
+	}
+	v.OpenSignDialog(v.view.Target, v.view.SignerRole, i18n.JoinWithDots(v.Title(), v.view.MeetingTitle), onPaper)
+}
+
+func (v *document) addTimestamp() {
+	t := v.view.Target
+	request := protocol.TimestampDocument.With(protocol.OfficialFile{Version: t.Version, Hash: t.Hash}, t.Meeting, string(t.Ref.Type))
+	v.Shell.Host.Send(request.ForDocument(t.Ref).Call, v.startRequest("issuing.busy"))
+}
+
+func (v *document) download() { v.downloadFile(v.view.Hash) }
+
+func (v *document) downloadArchival() { v.downloadFile(v.view.Extension.File.Hash) }
+
+func (v *document) downloadFile(hash string) {
+	ref := session.DocumentRef{Meeting: v.view.Meeting, Item: v.view.Ref.RouteItem(), Hash: hash}
+	v.Shell.Download(ref.Download(session.OriginalDocument), v.view.FileName)
+}
+
+func (v *document) uploadSigned() {
+	role := v.view.SignerRole
+	v.pickAndUpload(func(t officialdocs.Target, file session.UploadFile, done func(error)) {
+		v.Official.AttachSignedFile(t, role, file, done)
+	})
+}
+
+func (v *document) attachScan() { v.pickAndUpload(v.Official.AttachScan) }
+
+func (v *document) pickAndUpload(upload func(officialdocs.Target, session.UploadFile, func(error))) {
+	t := v.view.Target
+	v.Shell.Options.PickFiles(false, func(files []desk.File) {
+		if len(files) > 0 {
+			upload(t, session.UploadFile{Name: files[0].Name, Size: files[0].Size, Open: files[0].Open}, v.startRequest("issuing.uploading"))
+		}
+	})
+}
+
+func (v *document) issue() { v.confirmIssue(true) }
+
+func (v *document) issueWithoutMail() { v.confirmIssue(false) }
+
+// confirmIssue asks before issuing, which cannot be undone.
+func (v *document) confirmIssue(mail bool) {
+	t, label := v.view.Target, i18n.T("issuing.issue")
+	if mail = mail && v.view.CanMail; mail {
+		label = i18n.T("issuing.issue_and_mail")
+	}
+	help, changed := i18n.JoinWithDots(v.Title(), numberText(v.view.Row)), v.view.ChangedSinceApproval
+	if v.view.HasScan {
+		help = i18n.Join("\n\n", help, i18n.Join(" ", scanWarning(v.view), i18n.T("issuing.issue_check_scan")))
+	}
+	if v.view.Number != "" && !v.view.HasScan { // the server cannot read what a clerk or another program has written
+		help = i18n.Join("\n\n", help, i18n.T("issuing.issue_check_number"))
+	}
+	if changed {
+		help = i18n.Join("\n\n", help, i18n.T("issuing.issue_changed"))
+	}
+	unreached := issuingform.UnreachedText(v.Official.Office(), v.view.Issuing, org.DateOf(clock.Now()))
+	help = i18n.Join("\n\n", help, v.doubtsAboutResults(), issuingform.AddresseesText(v.view.Addressees, mail), unreached, i18n.T("issuing.issue_help"))
+	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("issuing.issue_ask"), HelpText: help, YesLabel: label, NoLabel: i18n.T("common.cancel")},
+		func() { v.Official.Issue(t, mail, changed, v.startRequest("issuing.busy")) })
+}
+
+func (v *document) edit() {
+	v.reloadWhenShown = true
+	v.openEditor(documentKey{v.meetingID, v.ref}, false)
+}

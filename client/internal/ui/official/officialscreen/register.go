@@ -1,0 +1,204 @@
+package officialscreen
+
+import (
+	"cmp"
+	"fmt"
+	"reflect"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// cardsPageSize is how many documents a touch screen lists at first, and how many the "show more" button adds.
+const cardsPageSize = 50
+
+// OpenRegister shows the official documents that the user may read. Those who prepare meetings also get every number of the office.
+func (a *Area) OpenRegister() {
+	v := &registerPage{Area: a, maxCards: cardsPageSize, scroll: pane.NewScroll(), keepsRegister: a.Agenda.Meetings().CanCreate}
+	v.table = a.Shell.NewRegister(v.Title(), v.open)
+	v.table.Empty = v.buildEmpty
+	v.issued, v.waiting = a.Official.Issued(), a.Official.Inbox()
+	if v.keepsRegister {
+		v.numbers.Load(a.Shell.Host, protocol.GetNumberRegister.At().Query("year", protocol.AllYears), nil)
+	}
+	a.Shell.Push(v)
+}
+
+type registerPage struct {
+	shell.BaseView
+	*Area
+	keepsRegister   bool
+	numbers         pane.Remote[protocol.NumberRegister]
+	issued, waiting []officialdocs.InboxEntry
+	status          agenda.Status
+	table           *table.Register
+	byRowID         map[string]officialdocs.InboxEntry
+	maxCards        int
+	scroll          *widget.Scroll
+}
+
+func (v *registerPage) Title() string { return i18n.T("place.documents") }
+
+func (v *registerPage) hasTable() bool { return v.keepsRegister || v.Shell.ShowsTables() }
+
+// StartSearch implements shell.SearchShortcutHandler.
+func (v *registerPage) StartSearch() {
+	if v.hasTable() {
+		v.table.StartSearch()
+		return
+	}
+	v.Shell.OpenPlace(shell.PlaceSearch)
+}
+
+func (v *registerPage) Model() any {
+	before := []any{v.issued, v.waiting}
+	v.status, v.issued, v.waiting = v.Agenda.Meetings().Status, v.Official.Issued(), v.Official.Inbox()
+	now := []any{v.issued, v.waiting}
+	if !reflect.DeepEqual(before, now) { // a document has taken a step
+		v.numbers.Reload()
+	}
+	return append(now, v.status, v.numbers.Revision)
+}
+
+func (v *registerPage) Draw() fyne.CanvasObject {
+	h := widget.PageHeader{Title: v.Title()}
+	switch {
+	case v.hasTable():
+		v.fillTable()
+		if v.numbers.Err == nil || len(v.byRowID) == 0 {
+			return v.Shell.TablePage(h, v.status, v.table)
+		}
+		return widget.WithNotices(v.Shell.TablePage(h, v.status, v.table), pane.BannerStack(v.numbers.Status()))
+	case len(v.issued) == 0:
+		return v.Shell.ListPage(h, v.status, v.scroll, v.buildEmpty())
+	}
+	h.Actions = append(h.Actions, widget.NewButton(i18n.T("common.search"), widget.ButtonTinted, v.StartSearch).WithIcon(icons.Search))
+	return v.Shell.ListPage(h, v.status, v.scroll, v.buildCards()...)
+}
+
+func (v *registerPage) buildEmpty() fyne.CanvasObject {
+	if status := v.numbers.Status(); v.keepsRegister && status != nil {
+		return widget.WithPadding(16, 8, status[0])
+	}
+	return widget.EmptyState(icons.FileText, i18n.T("issuing.none"), i18n.T("issuing.none_help"), nil)
+}
+
+func (v *registerPage) buildCards() (rows []fyne.CanvasObject) {
+	for _, e := range v.issued[:min(len(v.issued), v.maxCards)] {
+		data := documentCard(e.Row)
+		if data.Subtitle, data.Chips = display.JoinWithDots(data.Subtitle, e.MeetingTitle), nil; e.IsNew {
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.new"), widget.ChipAccent))
+		}
+		rows = append(rows, widget.NewCard(data, func() { v.OpenFromList(e.Meeting, e.Ref, 0, e.IsExternal) }))
+	}
+	if len(v.issued) > v.maxCards {
+		rows = append(rows, widget.NewWrappingRow(0, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonTinted, func() {
+			v.maxCards += cardsPageSize
+			v.Shell.Redraw()
+		})))
+	}
+	return rows
+}
+
+// registerRow is one version of a document. Its Meeting is empty if the user may know only its number.
+type registerRow struct {
+	officialdocs.InboxEntry
+	issuer string
+}
+
+// key is the same for a version in the server's register and in the user's own lists.
+func (r registerRow) key() string {
+	if r.Number != "" {
+		return r.Number + " " + table.TimeKey(r.Date)
+	}
+	return fmt.Sprint(r.Meeting, r.Ref, r.State)
+}
+
+// rows joins the register with the user's own documents: first those without a date, and then the latest.
+func (v *registerPage) rows() (out []registerRow) {
+	indexByKey := map[string]int{}
+	for _, e := range slices.Backward(v.numbers.Value.Entries) {
+		row := officialdocs.Row{Subject: e.Subject, State: e.State, Number: e.Text(e.Symbol), Date: e.Day()}
+		row.Meeting, row.Ref = e.Meeting, meeting.OfficialRef{Type: e.Kind, Item: meeting.ItemID(e.Item), Key: e.Key}
+		out = append(out, registerRow{officialdocs.InboxEntry{Row: row, MeetingTitle: e.Title}, e.IssuerName})
+		indexByKey[out[len(out)-1].key()] = len(out) - 1
+	}
+	for _, e := range slices.Concat(v.issued, v.waiting) {
+		if at, isListed := indexByKey[registerRow{InboxEntry: e}.key()]; isListed {
+			e.Date = out[at].Date
+			out[at].InboxEntry = e
+		} else {
+			out = append(out, registerRow{InboxEntry: e})
+		}
+	}
+	day := func(r registerRow) string { return map[bool]string{true: "9"}[r.Date.IsZero()] + table.TimeKey(r.Date) }
+	slices.SortStableFunc(out, func(a, b registerRow) int { return cmp.Compare(day(b), day(a)) })
+	return out
+}
+
+func (v *registerPage) fillTable() {
+	columns := []table.Column{
+		{Title: i18n.T("register.number"), Width: 140},
+		{Title: i18n.T("register.date"), Width: 112},
+		{Title: i18n.T("issuing.kind"), Width: 190, Stretch: 0.5, IsFilter: true},
+		{Title: i18n.T("register.subject"), Width: 140, Stretch: 5},
+		{Title: i18n.T("register.state"), Width: 188, IsFilter: true},
+	}
+	if v.keepsRegister {
+		columns = slices.Insert(columns, 4, table.Column{Title: i18n.T("issuer.issuer"), Width: 120, Stretch: 2, IsFilter: true})
+	}
+	var rows []table.Row
+	v.byRowID = map[string]officialdocs.InboxEntry{}
+	for _, r := range v.rows() {
+		id := r.key()
+		for v.byRowID[id].Ref.Type != "" { // two issuers may share a symbol
+			id += "+"
+		}
+		cells := r.cells()
+		if !v.keepsRegister {
+			cells = slices.Delete(cells, 4, 5)
+		}
+		v.byRowID[id], rows = r.InboxEntry, append(rows, table.Row{ID: id, Cells: cells})
+	}
+	v.table.Set(columns, rows)
+}
+
+func (r registerRow) cells() []table.Cell {
+	subject := table.Cell{Text: i18n.JoinWithDots(r.Subject, r.MeetingTitle)}
+	switch {
+	case r.Meeting == "":
+		subject = table.Cell{Text: i18n.T("register.other_meeting"), Color: theme.SecondaryTextColor}
+	case r.Ref.Item != "" && r.ItemNumber != "":
+		subject.Text = i18n.JoinWithDots(i18n.T("agenda.item", r.ItemNumber), i18n.T("state.restricted"), r.MeetingTitle)
+	case r.Ref.Item != "":
+		subject.Text = i18n.JoinWithDots(i18n.T("state.restricted"), r.MeetingTitle)
+	}
+	state := table.ChipCell(display.OfficialState(r.Row))
+	if r.Step.NeedsAction() {
+		state.Chip = widget.ChipWaiting
+	}
+	date := table.Cell{Text: datefmt.Date(r.Date), SortKey: table.TimeKey(r.Date)}
+	return []table.Cell{{Text: r.Number}, date, {Text: i18n.T("reports.kind." + string(r.Ref.Type))}, subject, {Text: r.issuer}, state}
+}
+
+func (v *registerPage) open(id string) {
+	if e := v.byRowID[id]; e.Meeting != "" {
+		v.OpenFromList(e.Meeting, e.Ref, 0, e.IsExternal)
+		return
+	}
+	v.Shell.ShowToast(i18n.T("register.not_yours"))
+}

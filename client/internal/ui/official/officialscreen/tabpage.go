@@ -1,0 +1,122 @@
+//go:build !no_desk
+
+package officialscreen
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/official"
+)
+
+// side is what a tab shows beside the text, or in its place in a narrow window.
+type side int
+
+const (
+	sideText side = iota // only in a narrow window
+	sidePage
+	sideMarks // the returned file with the chair's annotations
+	sideRemarks
+)
+
+// sides lists what the user can choose from.
+func (t *tab) sides() (out []side) {
+	m := t.doc.view
+	for s, isOffered := range []bool{
+		sideText: !t.isWide(), sidePage: true, sideMarks: m.MarkedHash != "",
+		sideRemarks: t.editor != nil && (len(m.Remarks) > 0 || m.State != "" && m.InSync && m.StatusErrorCode != ""),
+	} {
+		if isOffered {
+			out = append(out, side(s))
+		}
+	}
+	return out
+}
+
+func (t *tab) updateSide() {
+	if t.doc.showsPDF { // the document asks once for its file
+		t.doc.showsPDF, t.side = false, sidePage
+		if t.doc.view.MarkedHash != "" {
+			t.side = sideMarks
+		}
+	}
+	if sides := t.sides(); !slices.Contains(sides, t.side) {
+		t.side = sides[0]
+	}
+}
+
+func (t *tab) sideName(s side) string {
+	if s == sideText && t.editor == nil {
+		return i18n.T("issuing.details")
+	}
+	return []string{sideText: i18n.T("editor.text"), sidePage: i18n.T("editor.preview"), sideMarks: i18n.T("editor.marks"),
+		sideRemarks: i18n.T("issuing.details_with_remarks", len(t.doc.view.Remarks))}[s]
+}
+
+func (t *tab) showSide(s side) {
+	if t.editor != nil && !t.isWide() {
+		t.editor.closePassage()
+	}
+	t.side = s
+	t.Shell.Refresh()
+}
+
+// buildSwitcher returns the choice of a side, unless there is only one or the menu has them.
+func (t *tab) buildSwitcher() fyne.CanvasObject {
+	sides := t.sides()
+	if len(sides) < 2 || t.Shell.IsCramped() {
+		return nil
+	}
+	var labels []string
+	for _, s := range sides {
+		labels = append(labels, t.sideName(s))
+	}
+	return widget.WithPadding(16, 6, input.NewChoice(labels, slices.Index(sides, t.side), func(i int) { t.showSide(sides[i]) }))
+}
+
+// updatePage shows the draft as long as its text can change, and then the file. model is that of the document.
+func (t *tab) updatePage(model any) {
+	doc, m := t.doc, t.doc.view
+	isFinal := !m.Approved.At.IsZero() || !m.Outdated && (m.Step == official.StepApprove || m.State == official.Submitted && !m.IsGenerated)
+	switch {
+	case t.side == sideText:
+	case t.side == sideRemarks:
+		t.page.RebuildIfChanged([]any{t.side, model}, func() fyne.CanvasObject {
+			return pane.FillScrollWithColumn(t.remarkScroll, pane.ListWidth, doc.buildRemarks()...)
+		})
+	case doc.pages != nil && (isFinal || t.side == sideMarks):
+		t.page.RebuildIfChanged([]any{t.side, model}, t.buildFile)
+	case !t.hasText():
+		t.page.RebuildIfChanged("none", func() fyne.CanvasObject {
+			return pane.ScrollColumn(widget.EmptyState(icons.FileText, i18n.T("editor.not_held"), "", nil))
+		})
+	default:
+		t.page.RebuildIfChanged("draft", func() fyne.CanvasObject { return t.preview.object })
+		if t.editor == nil || t.saver.loaded {
+			t.preview.show([]any{t.saver.textVersion, m.Version, m.Settings, m.Issuing, m.Status.ConnState})
+		}
+	}
+}
+
+// buildFile returns the reader's page area. The reader's toolbar needs the whole window, so the area gets a small one.
+func (t *tab) buildFile() fyne.CanvasObject {
+	doc := t.doc
+	area, _ := doc.pages.DrawParts(false)
+	page, count := doc.pages.PageView().Page(), doc.pages.PageView().Pages()
+	turn := func(icon icons.Name, labelKey string, to int) fyne.CanvasObject {
+		b := widget.NewIconButton(icon, i18n.T(labelKey), func() { doc.pages.ShowPage(to) }).WithoutLabel().Repeating()
+		b.SetEnabled(to >= 1 && to <= count)
+		return b
+	}
+	read := widget.NewButton(i18n.T("issuing.read"), widget.ButtonPlain, func() { t.OpenReader(doc.readerOptions(page)) })
+	bar := widget.NewWrappingRow(4, turn(icons.ChevronLeft, "reader.previous", page-1),
+		widget.NewText(i18n.T("reader.page_short", min(page, count), count), widget.StyleBody), turn(icons.ChevronRight, "reader.next", page+1),
+		read.WithIcon(icons.BookOpen))
+	return widget.NewTopMiddleBottomLayout(nil, area, widget.NewBar(widget.WithPadding(8, 4, bar)))
+}

@@ -1,0 +1,143 @@
+package notescreen
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/storage"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/reader/annotations"
+	"phonghop/client/internal/ui/filepicker"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/notesummary"
+	"phonghop/shared/protocol"
+)
+
+// saveActions returns the button that saves the summary as a PDF, if there are notes and the device can save files.
+func (l *list) saveActions() []fyne.CanvasObject {
+	if l.Shell.Options.SaveFile == nil || !slices.ContainsFunc(l.summary.Items, func(i notesummary.Item) bool { return !i.IsEmpty() }) {
+		return nil
+	}
+	b := widget.NewButton(i18n.T("summary.save"), widget.ButtonTinted, func() {
+		l.isSavingPDF = true
+		pane.Fetch(l.Shell.Host, protocol.GetNoteSummary.At(l.meetingID), func(file protocol.File, err error) {
+			if l.isSavingPDF = false; err == nil {
+				l.Shell.Host.Save(file.Name, file.Data, l.Shell.Host.Lifecycle.MainThreadCallback(l.Shell.ShowCommandResult))
+			}
+			l.Shell.ShowCommandResult(err)
+		})
+		l.Shell.Update()
+	}).WithIcon(icons.Download)
+	b.SetEnabled(!l.isSavingPDF)
+	return []fyne.CanvasObject{b}
+}
+
+// exportAllButton returns the button that exports all documents with the user's annotations and shows the progress. It
+// is nil on platforms without a folder picker.
+func (l *list) exportAllButton() fyne.CanvasObject {
+	if d := fyne.CurrentDevice(); d.IsMobile() || d.IsBrowser() {
+		return nil
+	}
+	label := i18n.T("ink.take_all")
+	if t := l.exportProgress; t != nil {
+		label = i18n.T("ink.taking_all", min(t.AttemptedCount+1, max(t.TotalCount, 1)), max(t.TotalCount, 1))
+	}
+	b := widget.NewButton(label, widget.ButtonPlain, l.chooseFolder).WithIcon(icons.Download)
+	b.SetEnabled(l.exportProgress == nil)
+	return b
+}
+
+func (a *Area) fileDialogs() filepicker.FileDialogs {
+	return filepicker.FileDialogs{Window: a.Shell.Window, Messages: a.Shell}
+}
+
+func (l *list) chooseFolder() {
+	l.fileDialogs().PickTargetFolder(func(path string) { l.exportAll(exportFolder{storage.NewFileURI(path)}) })
+}
+
+// exportAll exports the annotated documents to a folder. It continues after the screen closes and reports the result
+// in a toast.
+func (l *list) exportAll(folder exportFolder) {
+	if l.exportProgress != nil {
+		return
+	}
+	a := l.Area
+	l.exportProgress = &annotations.DownloadProgress{}
+	a.Shell.Redraw()
+	a.Notes.DownloadAll(l.meetingID, folder, func(t annotations.DownloadProgress) {
+		mainthread.DoAfterTap(func() {
+			l.exportProgress = &t
+			if t.Finished {
+				l.exportProgress = nil
+				if t.ErrorCode == "" {
+					a.fileDialogs().ShowSavedFolder(t.AttemptedCount, filepath.FromSlash(folder.Path()))
+				} else {
+					a.Shell.ShowToast(exportSummary(t))
+				}
+			}
+			a.Shell.Redraw()
+		})
+	})
+}
+
+// exportSummary returns the message for an export that failed.
+func exportSummary(progress annotations.DownloadProgress) string {
+	if progress.TotalCount == 0 {
+		return i18n.Refusal(progress.ErrorCode)
+	}
+	const limit = 3
+	failed := progress.FailedTitles
+	if len(failed) > limit {
+		failed = append(failed[:limit:limit], "…")
+	}
+	return i18n.T("ink.taken_some", progress.SavedCount(), progress.TotalCount, strings.Join(failed, "; "), i18n.Refusal(progress.ErrorCode))
+}
+
+// exportFolder is a local folder that receives exported files.
+type exportFolder struct{ fyne.URI }
+
+// maxFileNameAttempts limits the numbered names tried when a file name is taken.
+const maxFileNameAttempts = 1000
+
+// Create implements annotations.DownloadFolder. It appends a number if the name is taken.
+func (d exportFolder) Create(name string) (annotations.OutputFile, error) {
+	stem, extension := strings.TrimSuffix(name, ".pdf"), ".pdf"
+	for n := 1; n <= maxFileNameAttempts; n++ {
+		if n > 1 {
+			name = fmt.Sprintf("%s (%d)%s", stem, n, extension)
+		}
+		at, err := storage.Child(d.URI, name)
+		if err != nil {
+			return nil, err
+		}
+		if exists, err := storage.Exists(at); err != nil {
+			return nil, err
+		} else if exists {
+			continue
+		}
+		w, err := storage.Writer(at)
+		if err != nil {
+			return nil, err
+		}
+		return exportFile{w, at}, nil
+	}
+	return nil, fmt.Errorf("%d files already exist with a name like %s", maxFileNameAttempts, name)
+}
+
+// exportFile is an exported file that is being written.
+type exportFile struct {
+	fyne.URIWriteCloser
+	uri fyne.URI
+}
+
+func (f exportFile) Discard() {
+	_ = f.Close()             // the file is discarded anyway
+	_ = storage.Delete(f.uri) // best effort; the user is told that the export failed
+}

@@ -1,0 +1,219 @@
+package notescreen
+
+import (
+	"cmp"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/feature/reader/annotations"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/notesummary"
+)
+
+// pagesPerStep is how many pages are listed at first, and how many the "show more" button adds.
+const pagesPerStep = 30
+
+// list is the summary of one meeting.
+type list struct {
+	*Area
+	meetingID string
+	isPanel   bool // it closes when the user opens an entry
+	pictures  *pictureLoader
+	content   *pane.Component
+
+	summary                    annotations.Summary
+	maxPages, totalPages       int
+	pages                      map[pageKey]*page // the listed ones
+	revision                   int               // counts the changes of their content
+	isLoadingText, isSavingPDF bool
+}
+
+func newList(a *Area, meetingID string, pictures *pictureLoader) *list {
+	return &list{Area: a, meetingID: meetingID, pictures: pictures, content: pane.NewComponent(), maxPages: pagesPerStep}
+}
+
+// load updates the list and returns its model. It drops what it holds of pages that have left the summary.
+func (l *list) load() any {
+	old := l.pages
+	l.summary, l.pages, l.totalPages = l.Notes.Summary(l.meetingID), map[pageKey]*page{}, 0
+	var listed []*page
+	for _, item := range l.summary.Items {
+		for _, d := range item.Documents {
+			for _, noted := range d.Pages {
+				if l.totalPages++; l.totalPages > l.maxPages {
+					continue
+				}
+				key := pageKey{item.ID, noted.PageRef, d.IsConfidential || d.IsReplaced}
+				p := old[key]
+				if p == nil {
+					p = &page{pageKey: key}
+				}
+				p.setNotes(noted)
+				l.pages[key], listed = p, append(listed, p)
+			}
+		}
+	}
+	l.loadText(listed)
+	return l.model()
+}
+
+func (l *list) model() any {
+	return []any{l.summary, l.maxPages, l.revision, l.isSavingPDF, l.exportProgress, pane.CurrentDisplaySettings()}
+}
+
+func (l *list) draw() fyne.CanvasObject {
+	l.content.RebuildIfChanged(l.model(), l.build)
+	return l.content.Object()
+}
+
+func (l *list) build() fyne.CanvasObject {
+	var objects []fyne.CanvasObject
+	listed := 0
+	for _, item := range l.summary.Items {
+		if item.IsEmpty() || listed >= l.maxPages && l.totalPages > l.maxPages {
+			continue
+		}
+		heading := widget.StyleCardTitle
+		heading.MaxLines = 2
+		objects = append(objects, widget.NewText(itemHeading(item), heading))
+		if item.SpeakingNote != "" {
+			objects = append(objects, l.speakingNoteCard(item))
+		}
+		for _, d := range item.Documents {
+			objects, listed = append(objects, l.buildDocument(item.ID, d)...), listed+len(d.Pages)
+		}
+	}
+	return l.withActions(objects)
+}
+
+// withActions puts the notes between their buttons. A panel has the button for the PDF in its header.
+func (l *list) withActions(objects []fyne.CanvasObject) fyne.CanvasObject {
+	var write *widget.Button
+	above, below := widget.NewWrappingRow(8), widget.NewWrappingRow(8)
+	if l.isPanel {
+		above = below
+	}
+	if l.summary.OffersSpeakingNotes && len(l.summary.Items) > 0 {
+		write = widget.NewButton(i18n.T("summary.speaking_write"), widget.ButtonTinted, l.chooseItemToSpeakOn).WithIcon(icons.Pencil)
+		above.Add(write)
+	}
+	if len(objects) == 0 {
+		return emptyState(write)
+	}
+	if !l.isPanel {
+		above.Objects = append(above.Objects, l.saveActions()...)
+		objects = slices.Insert(objects, 0, fyne.CanvasObject(above))
+	}
+	if l.totalPages > l.maxPages {
+		objects = append(objects, l.moreButton(func() { l.maxPages += pagesPerStep }))
+	}
+	if b := l.exportAllButton(); b != nil && l.totalPages > 0 {
+		below.Add(b)
+	}
+	return widget.Column(theme.Gap, append(objects, below)...)
+}
+
+func emptyState(action *widget.Button) fyne.CanvasObject {
+	return widget.EmptyState(icons.Pencil, i18n.T("library.no_notes"), i18n.T("library.notes_help"), action)
+}
+
+func (a *Area) moreButton(showMore func()) fyne.CanvasObject {
+	return widget.NewWrappingRow(0, widget.NewButton(i18n.T("library.more_notes"), widget.ButtonTinted, func() {
+		showMore()
+		a.Shell.Update()
+	}))
+}
+
+func itemHeading(item notesummary.Item) string {
+	if item.ID == official.RouteItem {
+		return i18n.T("summary.official")
+	}
+	return i18n.Join(". ", item.Number, item.Title)
+}
+
+func secondary(key string, args ...any) fyne.CanvasObject {
+	return widget.NewText(i18n.T(key, args...), widget.StyleSecondary)
+}
+
+// buildDocument returns the title and the listed entries of a document.
+func (l *list) buildDocument(item meeting.ItemID, d notesummary.Document) []fyne.CanvasObject {
+	var rows []fyne.CanvasObject
+	for _, noted := range d.Pages {
+		if p := l.pages[pageKey{item, noted.PageRef, d.IsConfidential || d.IsReplaced}]; p != nil {
+			for _, e := range p.entries {
+				rows = append(rows, widget.Divider(), l.buildEntry(d, p, e))
+			}
+		}
+	}
+	if len(rows) == 0 {
+		return nil
+	}
+	style := widget.StyleSecondary
+	style.MaxLines = 2
+	title := widget.Column(2, widget.NewText(cmp.Or(d.Title, i18n.T("summary.replaced")), style))
+	if d.IsConfidential {
+		title.Add(secondary("summary.confidential"))
+	}
+	return []fyne.CanvasObject{title, widget.NewTightPanel(widget.Column(0, rows[1:]...))}
+}
+
+func (l *list) buildEntry(d notesummary.Document, p *page, e *entry) fyne.CanvasObject {
+	var parts []fyne.CanvasObject
+	addRemark := func(applies bool, key string, args ...any) {
+		if applies {
+			parts = append(parts, secondary(key, args...))
+		}
+	}
+	switch {
+	case e.Kind == notesummary.Bookmark:
+		parts = append(parts, withIcon(icons.Bookmark, "summary.bookmarked"))
+	case e.HasPicture():
+		parts = append(parts, newPicture(e, l.pictures.schedule))
+	case e.Quote != "":
+		parts = append(parts, newQuote(e.Quote, e.Colour))
+	case e.Kind == notesummary.Highlight:
+		parts = append(parts, withIcon(icons.Highlighter, "summary.highlighted"))
+	}
+	addRemark(e.IsMachineRead, "reader.machine_read")
+	if e.Note != "" {
+		parts = append(parts, pane.Paragraphs(e.Note, widget.StyleBody))
+	}
+	addRemark(e.IsOnBlankPage, "summary.blank_page")
+	addRemark(p.notes.IsOnOldVersion, "summary.old_version", p.at.Version)
+	addRemark(!p.failedAt.IsZero() && (e.HasPicture() || e.Kind == notesummary.Highlight), "summary.not_loaded")
+	r := newRow(i18n.T("summary.page", p.at.Page), widget.Column(4, parts...), func() { l.openEntry(d, e) })
+	if e.HasPicture() {
+		r.pictured = e
+	}
+	return r
+}
+
+func (l *list) openEntry(d notesummary.Document, e *entry) {
+	switch p := e.page; {
+	case d.IsReplaced:
+		l.Shell.ShowToast(i18n.T("summary.replaced"))
+	case d.IsFile:
+		file := session.DocumentRef{Meeting: l.meetingID, Item: p.item, Hash: p.notes.Hash}
+		l.OpenReader(display.ReaderOptions{File: reader.File{DocumentRef: file, Title: d.Title}, FirstPage: p.at.Page})
+	default:
+		if l.isPanel {
+			l.Shell.Pop()
+		}
+		l.ShowInReader(l.meetingID, agenda.Position{Item: p.item, Place: p.at}, e.Box)
+	}
+}
+
+func withIcon(icon icons.Name, key string) fyne.CanvasObject {
+	return widget.Row(6, 1, widget.NewIcon(icon, theme.SecondaryTextColor, 18), widget.NewText(i18n.T(key), widget.StyleBody))
+}

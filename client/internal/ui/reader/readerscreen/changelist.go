@@ -1,0 +1,274 @@
+package readerscreen
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/reader/pageview"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// changeService is the part of reader.Service that this package uses. No method blocks.
+type changeService interface {
+	Versions(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (title string, versions []reader.VersionRow)
+	VersionReadBefore(meetingID string, doc meeting.LayerID, version int) int
+	Changes(meetingID string, item meeting.ItemID, oldHash, newHash string) (*protocol.Changes, error)
+}
+
+// rowsPerStep is how many changes are listed at first, and added by "show more".
+const rowsPerStep = 30
+
+// changePanel compares the version that the reader shows with an earlier one. The marks stay after the panel closes, until
+// the reader shows another version or document.
+type changePanel struct {
+	Shell     *shell.Shell
+	Service   changeService
+	MeetingID string
+
+	ShowArea       func(agenda.Position, ink.Box)
+	OpenSideBySide func(meetingID string, position agenda.Position, oldVersion int)
+	Close          func()
+
+	state         changePanelState
+	position      agenda.Position
+	leftPosition  agenda.Position // see StartFrom
+	chosenVersion int
+	current       *protocol.Change
+	extraRows     int
+}
+
+// changePanelState is the visible state of a changePanel.
+type changePanelState struct {
+	IsOn            bool // the changes are marked
+	Earlier         []reader.VersionRow
+	Old, New        reader.VersionRow
+	ReadVersion     int
+	Result          *protocol.Changes
+	FailureCode     string
+	LastAllowedPage int
+}
+
+// StartFrom counts the version at a position as read. Following the presenter does not record that.
+func (p *changePanel) StartFrom(at agenda.Position) { p.leftPosition = at }
+
+// Load updates the comparison for what the reader shows.
+func (p *changePanel) Load(v reader.View, isOpen bool) changePanelState {
+	at, layer := v.Position, agenda.LayerAt(v.Position)
+	if layer != agenda.LayerAt(p.position) || at.Place.Version != p.position.Place.Version {
+		p.state.IsOn, p.chosenVersion, p.extraRows = false, 0, 0
+	}
+	p.position, p.state = at, changePanelState{IsOn: p.state.IsOn || isOpen}
+	s := &p.state
+	if !s.IsOn {
+		return *s
+	}
+	_, all := p.Service.Versions(p.MeetingID, at.Item, at.Place.Document)
+	n := slices.IndexFunc(all, func(r reader.VersionRow) bool { return r.Number == at.Place.Version })
+	if n < 1 {
+		return *s
+	}
+	s.Earlier, s.Old, s.New, s.LastAllowedPage = all[:n], all[n-1], all[n], v.LastAllowedPage
+	s.ReadVersion = p.Service.VersionReadBefore(p.MeetingID, layer, s.New.Number)
+	if left := p.leftPosition; agenda.LayerAt(left) == layer && left.Place.Version < s.New.Number {
+		s.ReadVersion = max(s.ReadVersion, left.Place.Version)
+	}
+	for _, r := range s.Earlier {
+		if r.Number == cmp.Or(p.chosenVersion, s.ReadVersion) {
+			s.Old = r
+		}
+	}
+	result, err := p.Service.Changes(p.MeetingID, at.Item, s.Old.Hash, s.New.Hash)
+	s.Result, s.FailureCode = result, device.ErrorCode(err)
+	return *s
+}
+
+// Count returns the number of changes, or 0 if none are marked.
+func (p *changePanel) Count() int {
+	if r := p.state.Result; r != nil {
+		return len(r.Changes) + r.Omitted
+	}
+	return 0
+}
+
+// Title returns the panel's heading.
+func (p *changePanel) Title() string {
+	if p.Count() == 0 {
+		return i18n.T("changes.title")
+	}
+	return i18n.N("changes.count", p.Count())
+}
+
+// readableChanges returns the changes on the pages that the chair lets the user read.
+func (p *changePanel) readableChanges() (out []*protocol.Change) {
+	if s := p.state; s.Result != nil {
+		for i, c := range s.Result.Changes {
+			if s.LastAllowedPage == 0 || c.Page <= s.LastAllowedPage {
+				out = append(out, &s.Result.Changes[i])
+			}
+		}
+	}
+	return out
+}
+
+// Highlights returns the marks for a page.
+func (p *changePanel) Highlights(page int) (out []pageview.Highlight) {
+	for _, c := range p.readableChanges() {
+		if c.Page != page {
+			continue
+		}
+		for _, b := range c.Boxes {
+			out = append(out, pageview.Highlight{Rect: display.PageRectOf(b), IsCurrent: c == p.current, IsAdded: c.New != "", IsRemoved: c.New == ""})
+		}
+	}
+	return out
+}
+
+// Draw builds the body of the panel.
+func (p *changePanel) Draw() []fyne.CanvasObject {
+	s := p.state
+	if len(s.Earlier) == 0 {
+		return []fyne.CanvasObject{note(i18n.T("changes.first_version"))}
+	}
+	key := "changes.between"
+	if s.Old.Number == s.ReadVersion {
+		key = "changes.since_read"
+	}
+	intro := i18n.T(key, s.New.Number, uploadTime(s.New), s.Old.Number)
+	if p.Count() > 0 {
+		intro += " " + i18n.T("changes.tap")
+	}
+	out := []fyne.CanvasObject{note(intro)}
+	if len(s.Earlier) > 1 {
+		out = append(out, widget.NewButton(i18n.T("changes.choose"), widget.ButtonPlain, p.chooseVersion).WithIcon(icons.ChevronDown))
+	}
+	for _, text := range p.messages() {
+		out = append(out, widget.NewBanner(widget.BannerInfo, text, "", nil))
+	}
+	if s.Result != nil {
+		out = append(append(out, p.rows()...), note(i18n.T("changes.text_only")))
+	}
+	if s.LastAllowedPage == 0 {
+		out = append(out, widget.NewButton(i18n.T("changes.side_by_side"), widget.ButtonTinted, func() {
+			p.OpenSideBySide(p.MeetingID, p.position, s.Old.Number)
+		}).WithIcon(icons.PanelLeft))
+	}
+	if p.Count() > 0 {
+		out = append(out, widget.NewButton(i18n.T("changes.unmark"), widget.ButtonPlain, func() {
+			p.state.IsOn = false
+			p.Close()
+		}))
+	}
+	return out
+}
+
+func note(text string) fyne.CanvasObject { return widget.NewText(text, widget.StyleSecondary) }
+
+func uploadTime(v reader.VersionRow) string {
+	return datefmt.DayAndMonth(v.UploadedAt.Local()) + ", " + datefmt.Time(v.UploadedAt.Local())
+}
+
+func (p *changePanel) chooseVersion() {
+	var items []widget.MenuItem
+	for _, v := range slices.Backward(p.state.Earlier) {
+		item := widget.MenuItem{Icon: icons.FileText, Label: i18n.T("compare.version_short", v.Number, uploadTime(v)), Run: func() {
+			p.chosenVersion, p.extraRows = v.Number, 0
+			p.Shell.Redraw()
+		}}
+		if v.Number == p.state.Old.Number {
+			item.Icon = icons.Check
+		}
+		items = append(items, item)
+	}
+	widget.ShowMenu(p.Shell.Window.Canvas(), items...)
+}
+
+// messages says why the list is empty, incomplete or uncertain.
+func (p *changePanel) messages() (out []string) {
+	s, r := p.state, p.state.Result
+	switch {
+	case s.FailureCode == protocol.CodeConfidential:
+		return []string{i18n.T("changes.confidential")}
+	case s.FailureCode != "":
+		return []string{i18n.Refusal(s.FailureCode)}
+	case r == nil:
+		return []string{i18n.T("changes.loading")}
+	}
+	add := func(applies bool, key string, values ...any) {
+		if applies {
+			out = append(out, i18n.T(key, values...))
+		}
+	}
+	add(p.Count()+len(r.OldUnread)+len(r.NewUnread) == 0, "changes.none")
+	add(len(r.NewUnread) > 0, "changes.unread", pageRanges(r.NewUnread), s.New.Number)
+	add(len(r.OldUnread) > 0, "changes.unread", pageRanges(r.OldUnread), s.Old.Number)
+	add(r.Provisional, "changes.provisional")
+	add(r.Recognized, "changes.recognized")
+	add(r.Omitted > 0, "changes.omitted", len(r.Changes))
+	add(len(p.readableChanges()) < len(r.Changes), "changes.held", s.LastAllowedPage)
+	return out
+}
+
+// pageRanges formats ascending page numbers as "1–3, 7".
+func pageRanges(pages []int) string {
+	var parts []string
+	for i, page := range pages {
+		if i == 0 || pages[i-1] != page-1 {
+			parts = append(parts, strconv.Itoa(page))
+		} else if i == len(pages)-1 || pages[i+1] != page+1 {
+			parts[len(parts)-1] += "–" + strconv.Itoa(page)
+		}
+	}
+	return strings.Join(parts, ", ")
+}
+
+// rows lists the changes of wording first, and then those of punctuation and capitals.
+func (p *changePanel) rows() (out []fyne.CanvasObject) {
+	all, listed := p.readableChanges(), 0
+	for _, isMinor := range []bool{false, true} {
+		var rows []fyne.CanvasObject
+		for _, c := range all {
+			if c.Minor == isMinor && listed < rowsPerStep+p.extraRows {
+				rows, listed = append(rows, widget.Divider(), newRow(*c, c == p.current, func() { p.show(c) })), listed+1
+			}
+		}
+		if len(rows) == 0 {
+			continue
+		}
+		if isMinor {
+			out = append(out, note(i18n.T("changes.minor")))
+		}
+		out = append(out, widget.NewTightPanel(widget.Column(0, rows[1:]...)))
+	}
+	if listed < len(all) {
+		out = append(out, widget.NewButton(i18n.T("search.more", len(all)-listed), widget.ButtonTinted, func() {
+			p.extraRows += rowsPerStep
+			p.Shell.Redraw()
+		}))
+	}
+	return out
+}
+
+func (p *changePanel) show(c *protocol.Change) {
+	at, area := p.position, ink.Box{}
+	if len(c.Boxes) > 0 {
+		b := c.Boxes[0]
+		area = ink.Box{MinX: b[0], MinY: b[1], MaxX: b[2], MaxY: max(b[3], c.Boxes[len(c.Boxes)-1][3])}
+	}
+	p.current, at.Place.Page = c, c.Page
+	p.ShowArea(at, area)
+}

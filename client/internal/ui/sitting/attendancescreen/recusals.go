@@ -1,0 +1,112 @@
+package attendancescreen
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/sitting/rollcall"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+)
+
+// OpenRecusals shows the page on which recusals are recorded and withdrawn.
+func (a *Area) OpenRecusals(meetingID string) {
+	v := &recusalsPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll(), reason: input.NewTextField(i18n.T("chair.reason"), "")}
+	v.draft = pane.NewDraft(a.Shell.Drafts, "recusal/"+meetingID, v.reason)
+	v.reason.OnCancelled = a.Shell.Pop
+	a.Shell.Push(v)
+}
+
+type recusalsPage struct {
+	shell.PanelView
+	*Area
+	meetingID string
+	scroll    *widget.Scroll
+	reason    *input.TextField
+	draft     *pane.Draft
+	items     []rollcall.RecusalItem
+	item      meeting.ItemID   // selected
+	person    meeting.PersonID // selected
+}
+
+func (v *recusalsPage) Model() any {
+	v.items = v.RollCall.Recusals(v.meetingID)
+	if len(v.items) == 1 {
+		v.item = v.items[0].ID
+	}
+	if _, people := v.selectedItem(); len(people) == 1 {
+		v.person = people[0].ID
+	}
+	return []any{v.items, v.item, v.person}
+}
+
+func (v *recusalsPage) selectedItem() (index int, people []rollcall.RecusalRow) {
+	if index = slices.IndexFunc(v.items, func(i rollcall.RecusalItem) bool { return i.ID == v.item }); index >= 0 {
+		people = v.items[index].People
+	}
+	return index, people
+}
+
+func (v *recusalsPage) Title() string { return i18n.T("recusal.title") }
+
+func (v *recusalsPage) Draw() fyne.CanvasObject {
+	objects := v.formObjects()
+	for _, item := range v.items {
+		for _, p := range item.People {
+			if p.Reason == "" {
+				continue
+			}
+			withdraw := widget.NewButton(i18n.T("recusal.withdraw"), widget.ButtonTinted, func() {
+				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.WithdrawRecusal{Item: item.ID, Person: p.ID}))
+			})
+			title := widget.NewText(display.JoinWithDots(i18n.T("agenda.item", item.Number), p.Name), widget.StyleBody)
+			objects = append(objects,
+				widget.NewPanel(widget.Column(8, title, widget.NewText(p.Reason, widget.StyleBody), widget.NewWrappingRow(8, withdraw))))
+		}
+	}
+	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
+	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
+}
+
+func (v *recusalsPage) formObjects() []fyne.CanvasObject {
+	var itemOptions, personOptions []input.MenuOption
+	items := v.items
+	for _, i := range items {
+		itemOptions = append(itemOptions, input.MenuOption{Label: i.Number + ". " + i.Title})
+	}
+	item, people := v.selectedItem()
+	for _, p := range people {
+		personOptions = append(personOptions, input.MenuOption{Label: p.Name, Detail: p.FullPosition()})
+	}
+	person := slices.IndexFunc(people, func(p rollcall.RecusalRow) bool { return p.ID == v.person })
+	declare := widget.NewButton(i18n.T("recusal.declare"), widget.ButtonFilled, v.declare)
+	declare.SetEnabled(person >= 0)
+	return []fyne.CanvasObject{widget.NewText(i18n.T("recusal.help"), widget.StyleSecondary),
+		input.NewDropDown(i18n.T("recusal.item"), itemOptions, item, func(i int) { v.item = items[i].ID; v.Shell.Refresh() }),
+		input.NewDropDown(i18n.T("desk.person_name"), personOptions, person, func(i int) { v.person = people[i].ID; v.Shell.Refresh() }),
+		v.reason, widget.DialogButtons(declare)}
+}
+
+func (v *recusalsPage) declare() {
+	reason, problem := strings.TrimSpace(v.reason.Text()), ""
+	if n := utf8.RuneCountInString(reason); n == 0 || n > meeting.MaxRecusalReason {
+		problem = i18n.T("recusal.reason_needed", meeting.MaxRecusalReason)
+	} else if err := v.Commands.Submit(v.meetingID, meeting.DeclareRecusal{Item: v.item, Person: v.person, Reason: reason}); err != nil {
+		problem = i18n.ErrorMessage(err)
+	} else {
+		v.reason.SetText("")
+		v.draft.Discard()
+		v.draft = pane.NewDraft(v.Shell.Drafts, "recusal/"+v.meetingID, v.reason)
+	}
+	v.reason.SetError(problem)
+	v.scroll.Refresh()
+	v.Shell.Refresh()
+}

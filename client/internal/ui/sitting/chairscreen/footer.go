@@ -1,0 +1,123 @@
+package chairscreen
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/sitting/chair"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Lengths at 100 % scale. The big button has room for two lines.
+const (
+	bigButtonWidth, bigButtonHeight, tinyBigButtonHeight = 340, 68, 52
+	maxBigButtonWidth                                    = 420
+	footerPaddingX, footerPaddingY, footerGap            = 10, 6, 8
+)
+
+// stageLabelKeys holds the names of the stages from chair.StagePresenting on.
+var stageLabelKeys = []string{"reader.presenting", "chair.discussion", "vote.title", "conclusion.title"}
+
+// alternativeLabelKeys holds the short labels for the tinted button and for a tiny window.
+var alternativeLabelKeys = map[chair.StepKind]string{
+	chair.StepShowVoteQuestion: "vote.title", chair.StepReviewConclusion: "conclusion.title", chair.StepNextItem: "chair.next_short",
+}
+
+// footer is the bottom bar: the menu, the stages, the alternative and the big button.
+type footer struct {
+	screen            *Screen
+	content           *pane.Component
+	next, alternative *stepButton
+}
+
+func newFooter(s *Screen) *footer {
+	return &footer{s, pane.NewComponent(), newStepButton(s, widget.ButtonFilled), newStepButton(s, widget.ButtonTinted)}
+}
+
+func (f *footer) refresh() {
+	v := f.screen.view
+	label := nextStepButtonLabel(v.Alternative)
+	if key, ok := alternativeLabelKeys[v.Alternative.Kind]; ok {
+		label = i18n.T(key)
+	}
+	f.alternative.set(v.Alternative, label)
+	f.next.set(v.NextStep, f.bigButtonLabel())
+	f.content.RebuildIfChanged([]any{label, v.Stage, v.NextStep.Kind == "", f.screen.windowSize(), theme.ControlSize()}, f.build)
+}
+
+// bigButtonLabel names the next speaker if the whole name fits.
+func (f *footer) bigButtonLabel() string {
+	step, queue := f.screen.view.NextStep, f.screen.floor.View().Queue
+	if step.Kind == chair.StepCallSpeaker && len(queue) > 0 && queue[0].ID == step.Person {
+		label, size := i18n.T("chair.call", addressedName(queue[0].FormOfAddress, queue[0].PersonRow)), f.bigButtonSize()
+		if widget.NewText(label, widget.StyleCardTitle).HeightFor(size.Width-theme.Scaled(40)) <= size.Height {
+			return label
+		}
+	}
+	if key, ok := alternativeLabelKeys[step.Kind]; ok && step.Enabled && f.screen.shell.IsTinyWidth() {
+		return i18n.T(key)
+	}
+	return nextStepButtonLabel(step)
+}
+
+// bigButtonSize depends only on the window.
+func (f *footer) bigButtonSize() fyne.Size {
+	width := min(f.screen.windowSize().Width-theme.Scaled(2*footerPaddingX+2*footerGap)-theme.ControlSize(),
+		min(max(theme.Scaled(bigButtonWidth), f.screen.windowSize().Width/3), theme.Scaled(maxBigButtonWidth)))
+	if f.screen.shell.IsTinyWidth() {
+		return fyne.NewSize(f.screen.windowSize().Width-theme.Scaled(4), theme.Scaled(tinyBigButtonHeight))
+	}
+	return fyne.NewSize(width, theme.Scaled(bigButtonHeight))
+}
+
+func (f *footer) height() float32 { return f.bigButtonSize().Height + theme.Scaled(2*footerPaddingY) }
+
+func (f *footer) build() fyne.CanvasObject {
+	s, big := f.screen, f.next.button.WithHeight(widget.ButtonHeightLarge)
+	if big.Hidden = s.view.NextStep.Kind == ""; s.shell.IsTinyWidth() {
+		big.WithHeight(widget.ButtonHeightNormal) // for its smaller type; the menu is in the header
+		return widget.WithPadding(2, 2, container.NewGridWrap(f.bigButtonSize(), container.NewStack(big)))
+	}
+	more := widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), s.openMoreActions).WithLabelBeside()
+	row := []fyne.CanvasObject{more, widget.Column(0)}
+	if s.shell.IsCompact() {
+		more.WithoutLabel()
+	} else {
+		free := s.windowSize().Width - f.bigButtonSize().Width - theme.Scaled(2*footerPaddingX+3*footerGap) - more.NaturalWidth()
+		if other := f.alternative.button; other.Label() != "" {
+			width := min(other.NaturalWidth(), free)
+			row, free = append(row, container.NewGridWrap(fyne.NewSize(width, other.HeightFor(width)), other)), free-width
+		}
+		row[1] = buildStages(s.view.Stage, free)
+	}
+	row = append(row, container.NewGridWrap(f.bigButtonSize(), container.NewStack(big)))
+	return widget.WithPadding(footerPaddingX, footerPaddingY, widget.Row(footerGap, 1, row...))
+}
+
+// buildStages shows all stages if they fit the width, or else only the current one.
+func buildStages(current chair.Stage, width float32) fyne.CanvasObject {
+	if current == chair.NoStage {
+		return widget.Column(0)
+	}
+	var all []fyne.CanvasObject
+	var own *widget.Text
+	for i, key := range stageLabelKeys {
+		text := widget.NewText(i18n.T(key), widget.StyleSecondary)
+		if chair.StagePresenting+chair.Stage(i) == current {
+			own = text
+			own.SetStyle(widget.Style{Size: theme.SecondaryTextSize, Bold: true, Color: theme.AccentColor})
+		}
+		all = append(all, widget.NewIcon(icons.ChevronRight, theme.SecondaryTextColor, 16), text)
+	}
+	if row := widget.Row(6, -1, all[1:]...); row.MinSize().Width <= width {
+		return row
+	}
+	if own.NaturalWidth() <= width {
+		return own
+	}
+	return widget.Column(0)
+}

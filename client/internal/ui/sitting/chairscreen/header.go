@@ -1,0 +1,98 @@
+package chairscreen
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+)
+
+const headerHeight = 56
+
+func (s *Screen) refreshHeader() {
+	v := s.view
+	title, long, short := v.Title, i18n.T("agenda.title"), i18n.T("agenda.title")
+	if item, ok := s.currentItem(); ok {
+		count := len(slices.DeleteFunc(slices.Clone(v.Items), func(i agenda.ItemRow) bool {
+			_, err := strconv.Atoi(i.Number) // "2.1" and "2a" do not raise the last number
+			return err != nil
+		}))
+		title, long, short = itemTitle(item), i18n.T("chair.item_of", item.Number, count), fmt.Sprint(item.Number, "/", count)
+		if strings.Contains(item.Number, ".") { // "1.1/3" would read as a fraction
+			long, short = i18n.T("agenda.item", item.Number), item.Number
+		}
+	}
+	s.timeChip.Set(s.timeText())
+	model := []any{title, long, v.Quorum, v.Phase, v.HiddenFromProjector, s.timeChip.NaturalWidth(), s.shell.IsTinyWidth()}
+	s.header.RebuildIfChanged(model, func() fyne.CanvasObject {
+		items := []widget.BarItem{headerButton(icons.List, long, short, s.openAgenda)}
+		if s.shell.IsTinyWidth() {
+			items = append(items, widget.BarItem{widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), s.openMoreActions).WithoutLabel()})
+		} else if v.Exists && v.Phase != meeting.Draft && v.Phase != meeting.Closed {
+			items = append(items, s.attendanceChip())
+		}
+		if v.Exists {
+			items = append(items, widget.BarItem{s.timeChip, nil})
+		}
+		middle := widget.NewBarTitle(title, title)
+		if v.HiddenFromProjector {
+			middle.WithIcon(icons.Lock)
+		}
+		height := float32(headerHeight)
+		if s.shell.IsTinyWidth() {
+			height = widget.CompactHeight
+		}
+		return widget.NewHeaderBar(height, "", s.shell.Pop, middle, items...).WithLeadingItems(1)
+	})
+}
+
+// attendanceChip is green with a quorum, and opens the attendance list.
+func (s *Screen) attendanceChip() widget.BarItem {
+	q, icon, kind := s.view.Quorum, icons.Users, widget.ChipPositive
+	labelKey := "chair.present"
+	if s.view.Phase == meeting.Published && s.view.OpeningQuorum.Present > q.Present {
+		q, labelKey = s.view.OpeningQuorum, "chair.present_with_chair" // who is not on the roll call yet
+	}
+	if !q.IsMet() {
+		icon, kind = icons.TriangleAlert, widget.ChipNegative
+	}
+	open := func() { s.links.OpenAttendance(s.meetingID) }
+	full := widget.NewIconButton(icon, i18n.T(labelKey, q.Present, q.Members), open).AsChip(kind)
+	short := widget.NewIconButton(icon, fmt.Sprint(q.Present, "/", q.Members), open).AsChip(kind)
+	return widget.BarItem{full, short, full.IconOnly().AsChip(kind)}
+}
+
+func headerButton(icon icons.Name, long, short string, onTapped func()) widget.BarItem {
+	full := widget.NewIconButton(icon, long, onTapped).WithLabelBeside()
+	return widget.BarItem{full, widget.NewIconButton(icon, short, onTapped).WithLabelBeside(), full.IconOnly()}
+}
+
+// timeText returns the time of the running item, or else the state of the meeting.
+func (s *Screen) timeText() (string, widget.ChipKind) {
+	item, isRunning := s.currentItem()
+	switch v, used, planned := s.view, wholeMinutes(item.UsedTime), wholeMinutes(item.PlannedTime); {
+	case !v.Exists:
+		return "", widget.ChipNeutral
+	case v.Phase == meeting.Paused && !v.BreakEndsAt.IsZero():
+		return i18n.T("meetings.paused_until", datefmt.Time(v.BreakEndsAt.Local())), widget.ChipNeutral
+	case v.Phase != meeting.Open:
+		return i18n.T(v.PhaseTranslationKey), widget.ChipNeutral
+	case !isRunning:
+		return i18n.T("state.live_for", i18n.FormatHoursAndMinutes(max(v.Now.Sub(v.OpenedAt), 0))), widget.ChipNeutral
+	case planned == 0:
+		return i18n.T("agenda.minutes", used), widget.ChipNeutral
+	case used > planned:
+		return i18n.T("chair.over_by", used-planned), widget.ChipNegative
+	default:
+		return i18n.T("agenda.minutes_used", used, planned), widget.ChipNeutral
+	}
+}

@@ -1,0 +1,194 @@
+//go:build !no_desk
+
+package minutesscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/sitting/minutes"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/text"
+)
+
+// notesPageSize is how many notes are listed initially, and how many the "show more" button adds.
+const notesPageSize = 60
+
+// maxQuestionLines limits the questions above the notes, so that the newest note stays in view.
+const maxQuestionLines = 6
+
+// buildNotes returns the field for a new note above the list. Pressing Enter saves the typed line.
+func (v *tab) buildNotes() fyne.CanvasObject {
+	take := widget.NewButton(i18n.T("notes.take"), widget.ButtonTinted, v.addNote)
+	top := widget.Column(6, widget.NewText(i18n.T("notes.heading"), widget.StyleStrong), v.speaker, widget.Row(8, 0, v.newNoteField, take))
+	if v.Shell.IsCramped() {
+		pane.SetScrollContent(v.noteScroll, widget.Column(0, widget.WithPadding(16, 10, top), v.notes.Object()))
+		return v.noteScroll
+	}
+	pane.SetScrollContent(v.noteScroll, widget.WithPadding(4, 0, v.notes.Object()))
+	return widget.NewTopMiddleBottomLayout(widget.WithPadding(16, 10, top), v.noteScroll, nil)
+}
+
+// refreshNotes updates the list and the speaker that the next note will refer to, but never the field.
+func (v *tab) refreshNotes() {
+	if v.newNoteField == nil || v.language != i18n.CurrentLanguage() {
+		v.language, v.newNoteField = i18n.CurrentLanguage(), input.NewTextField("", i18n.T("notes.hint"))
+		v.draft = pane.NewDraft(v.Shell.Drafts, "noting/"+v.meetingID, v.newNoteField)
+		v.newNoteField.OnChanged = func(text string) { v.Minutes.UpdateNoteDraft(v.meetingID, v.selectedItem, text) }
+		v.newNoteField.OnSubmitted = func(string) { v.addNote() }
+		v.newNoteField.OnCancelled = v.Shell.Window.Canvas().Unfocus
+		v.Minutes.UpdateNoteDraft(v.meetingID, v.selectedItem, v.newNoteField.Text())
+	}
+	v.notesView = v.Minutes.NotesView(v.meetingID, v.selectedItem, v.maxListedNotes)
+	switch m := v.notesView; {
+	case !m.TypingSince.IsZero():
+		v.speaker.SetText(display.JoinWithDots(datefmt.Time(m.TypingSince.Local()), m.Speaker))
+	case m.VoterCount > 0:
+		v.speaker.SetText(i18n.JoinWithDots(i18n.T("vote.state.accepting_ballots"), i18n.T("vote.turnout", m.VotedCount, m.VoterCount)))
+	case m.NeedsAmendedText:
+		v.speaker.SetText(i18n.T("notes.chair_waits"))
+	case m.SpeakerIsAbsent:
+		v.speaker.SetText(i18n.T("notes.speaks_absent", m.Speaker))
+	case m.Speaker != "":
+		v.speaker.SetText(i18n.T("notes.speaks", m.Speaker))
+	default:
+		v.speaker.SetText(i18n.T("notes.nobody"))
+	}
+	if v.notes.RebuildIfChanged([]any{v.selectedItem, v.notesView.Rows, v.notesView.Total, v.notesView.Questions, v.lastRemovedNote}, v.buildNoteList) {
+		v.noteScroll.Refresh()
+	}
+}
+
+func (v *tab) focusNoteField() { v.Shell.Window.Canvas().Focus(v.newNoteField.Focusable()) }
+
+func (v *tab) addNote() {
+	text := v.newNoteField.Text()
+	switch {
+	case text == "":
+	case len([]rune(text)) > secretariat.MaxNoteText:
+		v.newNoteField.SetError(i18n.Refusal("too_long"))
+	default:
+		if err := v.Minutes.TakeNote(v.meetingID, v.selectedItem, text); err != nil {
+			v.newNoteField.SetError(i18n.ErrorMessage(err))
+			break
+		}
+		v.newNoteField.SetText("")
+		v.draft.MarkSaved()
+	}
+	v.Shell.Update()
+	v.focusNoteField()
+}
+
+func (v *tab) buildNoteList() fyne.CanvasObject {
+	var objects []fyne.CanvasObject
+	if r := v.lastRemovedNote; r != nil {
+		objects = append(objects, widget.NewBanner(widget.BannerInfo, i18n.T("notes.removed", datefmt.Time(r.At.Local())), i18n.T("notes.restore"), func() {
+			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.TakeNote{Item: r.Item, Note: r.ID, At: r.At, Text: r.Text}))
+			v.lastRemovedNote = nil
+			v.Shell.Update()
+		}))
+	}
+	for _, q := range v.notesView.Questions {
+		objects = append(objects, widget.WithPadding(12, 4, widget.NewPanel(widget.Column(4,
+			widget.NewText(i18n.T("question.of", q.AskerName), widget.StyleSecondary), widget.NewText(q.Text, widget.Style{MaxLines: max(1, maxQuestionLines/len(v.notesView.Questions))})))))
+	}
+	if v.notesView.Total == 0 {
+		objects = append(objects, widget.WithPadding(12, 0, widget.NewText(i18n.T("notes.none"), widget.StyleSecondary)))
+	}
+	for _, r := range v.notesView.Rows {
+		objects = append(objects, v.noteRow(r))
+	}
+	if more := v.notesView.Total - len(v.notesView.Rows); more > 0 {
+		objects = append(objects, widget.NewButton(i18n.T("notes.more", more), widget.ButtonTinted, func() {
+			v.maxListedNotes += notesPageSize
+			v.Shell.Update()
+		}))
+	}
+	return widget.Column(4, objects...)
+}
+
+func (v *tab) noteRow(r minutes.NoteRow) fyne.CanvasObject {
+	number, by, edited := "", "", ""
+	if r.ItemNumber != "" && v.selectedItem == "" {
+		number = i18n.T("agenda.item", r.ItemNumber)
+	}
+	if r.AuthorName != "" {
+		by = i18n.T("notes.by", r.AuthorName)
+	}
+	if r.Edited {
+		edited = i18n.T("notes.mended")
+	}
+	mark := widget.Badge{Text: text.NameInitials(r.Speaker)}
+	if r.Speaker == "" {
+		mark = widget.Badge{Icon: icons.Pencil}
+	}
+	return widget.NewCard(widget.CardData{Badge: mark, Title: r.Text, Subtitle: display.JoinWithDots(datefmt.Time(r.At.Local()), r.Speaker, number, by, edited), Compact: true},
+		func() { v.Shell.Push(&noteEditor{Area: v.Area, tab: v, row: r, scroll: pane.NewScroll()}) })
+}
+
+// noteEditor is the screen for editing or deleting a note.
+type noteEditor struct {
+	shell.PanelView
+	shell.TextFieldWithDraft
+	*Area
+	tab    *tab
+	row    minutes.NoteRow
+	scroll *widget.Scroll
+}
+
+func (v *noteEditor) Title() string { return i18n.T("notes.mend") }
+
+func (v *noteEditor) Model() any { return i18n.CurrentLanguage() }
+
+func (v *noteEditor) Draw() fyne.CanvasObject {
+	v.EnsureField(v.Shell, "noting/"+v.tab.meetingID+"/"+string(v.row.ID), func() *input.TextField {
+		text := input.NewTextArea(i18n.T("notes.mend"), "", 5)
+		text.SetText(v.row.Text)
+		text.OnSubmitted = func(string) { v.save() }
+		return text
+	})
+	heading := widget.NewText(display.JoinWithDots(datefmt.Time(v.row.At.Local()), v.row.Speaker), widget.StyleHeading)
+	objects := []fyne.CanvasObject{heading, v.Field}
+	if form := v.tab.conclusion; form != nil && form.item == v.row.Item {
+		objects = append(objects, widget.NewWrappingRow(0, widget.NewButton(i18n.T("notes.insert"), widget.ButtonTinted, func() {
+			v.tab.part = partConclusion
+			v.Shell.Pop()
+			v.tab.insertInConclusion(v.row.Item, v.Field.Text())
+		})))
+	}
+	return v.Shell.FormPage(v.scroll, objects,
+		widget.NewButton(i18n.T("notes.remove"), widget.ButtonPlain, v.remove), widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save))
+}
+
+func (v *noteEditor) save() {
+	if !v.SubmitText(secretariat.MaxNoteText, func(text string) error {
+		return v.Commands.Submit(v.tab.meetingID, meeting.EditNote{Item: v.row.Item, Note: v.row.ID, Text: text})
+	}) {
+		v.scroll.Refresh()
+		return
+	}
+	v.closeEditor()
+}
+
+func (v *noteEditor) remove() {
+	if err := v.Commands.Submit(v.tab.meetingID, meeting.RemoveNote{Item: v.row.Item, Note: v.row.ID}); err != nil {
+		v.Shell.ShowCommandResult(err)
+		return
+	}
+	v.tab.lastRemovedNote = &v.row
+	v.closeEditor()
+}
+
+func (v *noteEditor) closeEditor() {
+	v.Draft.Discard()
+	v.Shell.Pop()
+	v.tab.focusNoteField()
+}

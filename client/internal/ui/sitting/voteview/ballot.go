@@ -1,0 +1,359 @@
+// Package voteview is the voting UI. Ballot is the delegate's overlay, ChairPanel and SecretaryPanel are for running and
+// preparing votes, and ProjectorView shows the question and the result on the projector.
+package voteview
+
+import (
+	"reflect"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/sitting/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/sitting/ballotsheet"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
+)
+
+// BallotActions is the part of the vote service that Ballot uses.
+type BallotActions interface {
+	// ActiveBallots returns the votes that currently need this user's attention.
+	ActiveBallots() []votes.BallotView
+	// Ballot returns the view of one current or earlier vote.
+	Ballot(vote agenda.VoteRef) (votes.BallotView, bool)
+	// CastBallot casts a ballot.
+	CastBallot(vote agenda.VoteRef, b poll.Ballot) error
+	// CheckIn records the user as present at the sitting in progress.
+	CheckIn(meetingID string) error
+	OwnOpinionForm(vote agenda.VoteRef) protocol.Request[protocol.File]
+	Download(request protocol.Request[protocol.File], done func(protocol.File, error))
+}
+
+// ballotStep is the user's progress in casting a ballot.
+type ballotStep int
+
+const (
+	stepChoosing ballotStep = iota
+	stepConfirming
+	stepBallotSent // sent; its delivery status is shown
+)
+
+// Ballot is the overlay shown above all screens while the user is asked to vote. It preserves the user's input: other
+// votes wait, and the screen below keeps its position. All methods must be called on the main goroutine.
+type Ballot struct {
+	actions    BallotActions
+	draftStore pane.DraftStore
+	// OnViewDocument is called to open the document that the vote is about, after the ballot has been minimised.
+	OnViewDocument func(ballot votes.BallotView)
+	// SaveFile lets the user save the form of their written opinion. It is nil if saving is not supported.
+	SaveFile FileSaver
+
+	lifecycle *pane.Lifecycle
+	overlay   *overlay
+	view      votes.BallotView
+	isShown   bool // a vote is shown
+	minimized bool // shown only as a banner at the bottom
+	step      ballotStep
+	selection []int
+	seen      *ballotsheet.Seen // the entries of the shown vote that were in view
+	// remarkField is reused across rebuilds, so that it keeps its text.
+	remarkField *input.TextField
+	lastErr     error // error of the last attempt
+	// statesOfDismissedVotes maps each vote that the user dismissed to its state when dismissed.
+	statesOfDismissedVotes map[agenda.VoteRef]meeting.VoteState
+	updates                voteOutcomeTracker
+	// reminderCountsOfSnoozedOpinions has an entry for each written opinion (a vote by correspondence) that the user
+	// postponed. The value is the number of reminders that had been sent at that time.
+	reminderCountsOfSnoozedOpinions map[agenda.VoteRef]int
+	drafts                          ballotDrafts
+	storedOpinionDraft              string // draft of the shown opinion as stored on the device
+	reminderCount                   int
+	voterList                       *nameList // voters in the shown result
+	opinionFormSaved                bool      // the user's opinion form was saved
+
+	lastDrawnModel any
+	timeLeftChip   *widget.Chip
+	turnoutText    *widget.Text
+	choiceButtons  []*widget.BallotButton
+	continueButton *widget.Button
+	countLabel     *widget.Text
+}
+
+// NewBallot creates the overlay for a canvas. It stays empty until Refresh finds a vote.
+func NewBallot(c fyne.Canvas, actions BallotActions, store pane.DraftStore) *Ballot {
+	b := &Ballot{actions: actions, draftStore: store, statesOfDismissedVotes: map[agenda.VoteRef]meeting.VoteState{}, reminderCountsOfSnoozedOpinions: map[agenda.VoteRef]int{},
+		drafts: ballotDrafts{}, lifecycle: pane.NewLifecycle(), voterList: newNameList(8)}
+	b.overlay = newOverlay(c, b.back)
+	return b
+}
+
+// Object returns the holder of the minimised ballot. Add it once, above all screens.
+func (b *Ballot) Object() fyne.CanvasObject { return b.overlay }
+
+// IsModal reports whether a ballot covers the screens and receives the keyboard input.
+func (b *Ballot) IsModal() bool { return b.isShown && !b.minimized }
+
+// IsShown implements shell.BallotOverlay.
+func (b *Ballot) IsShown() bool { return b.isShown }
+
+// PlaceBanner implements shell.BallotOverlay.
+func (b *Ballot) PlaceBanner(screen fyne.CanvasObject, onChanged func()) {
+	b.overlay.screen, b.overlay.onChanged = screen, onChanged
+	b.overlay.placeBanner(b.overlay.Size())
+}
+
+// back handles the Escape key: it returns from confirming to choosing, or else minimises or dismisses the ballot.
+func (b *Ballot) back() {
+	switch {
+	case b.step == stepConfirming:
+		b.step = stepChoosing
+		b.lastErr = nil
+		if b.view.Mode == poll.Secret && b.isSingleChoice() {
+			b.selection = nil // a list would mark it
+		}
+		b.Refresh()
+	case b.canStillVote():
+		b.minimize()
+	default:
+		b.dismiss()
+	}
+}
+
+// Close hides the ballot and clears its state, for example when the user leaves the room.
+func (b *Ballot) Close() {
+	b.isShown = false
+	b.lastDrawnModel = nil
+	b.statesOfDismissedVotes, b.updates = map[agenda.VoteRef]meeting.VoteState{}, voteOutcomeTracker{}
+	b.reminderCountsOfSnoozedOpinions, b.drafts = map[agenda.VoteRef]int{}, ballotDrafts{}
+	b.overlay.showBanner(nil)
+}
+
+// canStillVote reports whether the user can still vote in the shown vote.
+func (b *Ballot) canStillVote() bool { return b.view.MayVote }
+
+func (b *Ballot) minimize() {
+	b.minimized = true
+	b.Refresh()
+}
+
+// isUnsent reports whether the user's ballot for a vote in the room has not reached the server.
+func (b *Ballot) isUnsent() bool {
+	s := b.view.BallotState
+	return b.isVoteOpen() && !b.view.IsWrittenOpinion && (s == votes.BallotSending || s == votes.BallotWaitingForConnection)
+}
+
+// dismiss hides the vote until the vote's state changes. The notice of an unsent ballot stays as a banner.
+func (b *Ballot) dismiss() {
+	if b.isUnsent() {
+		b.minimize()
+		return
+	}
+	b.statesOfDismissedVotes[b.view.VoteRef] = b.view.State
+	b.updates.markSeen(b.view.VoteRef)
+	delete(b.drafts, b.view.VoteRef)
+	b.isShown, b.step, b.selection, b.remarkField, b.lastErr, b.minimized, b.opinionFormSaved = false, stepChoosing, nil, nil, nil, false, false
+	b.Refresh()
+}
+
+// Refresh shows the controller's current state. It rebuilds the page only if something changed.
+func (b *Ballot) Refresh() {
+	if b.isShown {
+		v, ok := b.actions.Ballot(b.view.VoteRef)
+		if ok && isResultOutdated(b.view, v) {
+			b.dismiss()
+			return
+		}
+		if b.isShown = ok; ok {
+			b.setView(v)
+		}
+	}
+	b.updates.update(b.actions)
+	if b.isShown && b.shouldShowOtherVote() {
+		b.keepDraftInMemory()
+		b.updates.markSeen(b.view.VoteRef)
+		b.isShown, b.minimized = false, false
+	}
+	if b.isShown && b.minimized && waitsForEndOfSitting(b.view) {
+		b.keepDraftInMemory()
+		b.isShown = false
+	}
+	if !b.isShown {
+		b.showNextVote()
+	}
+	if !b.isShown {
+		b.lastDrawnModel = nil
+		b.overlay.showBanner(nil)
+		return
+	}
+	if v := b.view; b.minimized && v.UserRunsSitting && v.State == meeting.Announced && v.Item.IsCurrent && v.Mode != poll.Secret {
+		b.dismiss() // the console shows the result, but not the check of a secret vote's ballot list
+		return
+	}
+	if m := b.model(); !reflect.DeepEqual(m, b.lastDrawnModel) {
+		b.lastDrawnModel = m
+		b.timeLeftChip, b.turnoutText, b.choiceButtons, b.continueButton, b.countLabel = nil, nil, nil, nil, nil
+		b.draw()
+	}
+	b.updateCounters()
+	b.storeDraft()
+}
+
+// isResultOutdated reports whether the sitting has just left the item of a result that was already shown, or has
+// gone on to the item's next vote. A result whose ballot list is wrong is never outdated.
+func isResultOutdated(shown, latest votes.BallotView) bool {
+	hasMovedOn := shown.Item.IsCurrent && !latest.Item.IsCurrent || !shown.HasLaterVote && latest.HasLaterVote
+	return shown.State == meeting.Announced && latest.State == meeting.Announced && hasMovedOn && !hasWrongBallotList(latest)
+}
+
+func hasWrongBallotList(v votes.BallotView) bool {
+	return v.BallotListCheck == votes.BallotMissingFromList || v.BallotListCheck == votes.BallotListInvalid
+}
+
+// opensAsBanner reports whether a vote first appears as a banner, so that it covers nothing.
+func opensAsBanner(v votes.BallotView) bool { return v.IsWrittenOpinion || v.UserInOtherSitting }
+
+// waitsForEndOfSitting reports whether a vote stays hidden because the user attends another meeting. A live vote cannot
+// wait, so it still appears as a banner.
+func waitsForEndOfSitting(v votes.BallotView) bool {
+	return v.UserInOtherSitting && (v.IsWrittenOpinion || !v.MayVote)
+}
+
+// showNextVote shows the first vote that needs the user's ballot or has an update for them.
+func (b *Ballot) showNextVote() {
+	for _, v := range b.ballotsByPriority() {
+		if v.IsManual {
+			b.updates.track(v)
+			continue
+		}
+		if state, over := b.statesOfDismissedVotes[v.VoteRef]; over && state == v.State && !v.MayVote {
+			continue
+		}
+		if b.isSnoozed(v) || waitsForEndOfSitting(v) {
+			continue
+		}
+		b.isShown, b.minimized, b.reminderCount = true, opensAsBanner(v), v.ReminderCount
+		b.resumeDraft(v)
+		b.setView(v)
+		return
+	}
+	if v, ok := b.actions.Ballot(b.updates.voteWithUnseenUpdate); ok && b.updates.hasUnseenUpdate() && !v.UserInOtherSitting {
+		b.isShown, b.step, b.minimized, b.storedOpinionDraft = true, stepBallotSent, true, "" // show the result as a banner, so that it does not interrupt
+		b.seen = ballotsheet.NewSeen(len(v.Choices))
+		b.setView(v)
+	}
+}
+
+// setView applies the latest view of the vote.
+func (b *Ballot) setView(v votes.BallotView) {
+	before := b.view
+	b.view = v
+	b.updates.track(v)
+	if v.BallotState != votes.BallotNone && b.step != stepBallotSent && before.BallotState != v.BallotState {
+		b.step = stepBallotSent
+	}
+	if v.UserRunsSitting && !v.IsWrittenOpinion && before.VoteRef == v.VoteRef && v.BallotState == votes.BallotCounted &&
+		before.BallotState != v.BallotState {
+		b.minimized = true // the receipt must not cover the console
+	}
+	if v.MayVote && !before.MayVote && before.VoteRef == v.VoteRef && b.step == stepBallotSent {
+		b.step = stepChoosing // the ballot was refused while the user did not hold the seat
+	}
+	if v.ReminderCount > b.reminderCount && v.MayVote {
+		b.reminderCount, b.minimized = v.ReminderCount, b.minimized && opensAsBanner(v)
+	}
+	b.reminderCount = v.ReminderCount
+}
+
+// model returns everything that the page depends on, except the time and turnout, which are updated in place.
+func (b *Ballot) model() any {
+	v := b.view
+	v.ClosesAt, v.VotedCount, v.VoterCount = time.Time{}, 0, 0
+	v.Status = agenda.Status{ConnState: v.Status.ConnState}
+	if v.Status.ConnState != session.ConnOffline || b.step == stepConfirming { // a new send button would ignore a tap
+		v.Status.ConnState = session.ConnLive
+	}
+	model := []any{v, b.step, b.minimized, device.ErrorCode(b.lastErr), b.opinionFormSaved, i18n.CurrentLanguage(), currentScale()}
+	if b.minimized { // a page adapts to the window by itself
+		model = append(model, b.isNarrowerThan(240), b.isNarrowerThan(420), b.isNarrowerThan(600))
+	}
+	return model
+}
+
+// updateCounters updates the remaining time and the turnout.
+func (b *Ballot) updateCounters() {
+	if b.timeLeftChip != nil {
+		followTimeLeft(b.timeLeftChip, b.view.ClosesAt)
+	}
+	if b.turnoutText != nil {
+		b.turnoutText.SetText(i18n.T("vote.turnout", b.view.VotedCount, b.view.VoterCount))
+	}
+}
+
+// selectAndAskToConfirm records the selection, and asks the user to confirm it if every entry has been in view.
+func (b *Ballot) selectAndAskToConfirm(selection []int) {
+	b.selection = selection
+	if b.seen.Missing() > 0 {
+		b.showSelection()
+		return
+	}
+
+	b.step = stepConfirming
+	b.lastErr = nil
+	b.Refresh()
+}
+
+// castBallot validates the remark and sends the confirmed ballot.
+func (b *Ballot) castBallot() {
+	ballot := poll.Ballot{Marks: b.selection}
+	if ballot.Marks == nil {
+		ballot.Marks = []int{}
+	}
+	if b.remarkField != nil && b.acceptsRemark() {
+		ballot.Remark = strings.TrimSpace(b.remarkField.Text())
+	}
+	wrong := ""
+	switch {
+	case b.isRequiredRemarkMissing():
+		wrong = i18n.T("vote.ahead.words_needed")
+	case utf8.RuneCountInString(ballot.Remark) > poll.MaxRemarkLen:
+		wrong = i18n.T("vote.remark_long", poll.MaxRemarkLen, utf8.RuneCountInString(ballot.Remark))
+	}
+	if wrong != "" {
+		b.remarkField.SetError(wrong)
+		b.overlay.cover.sheet.Reveal(b.remarkField)
+		return
+	}
+	b.lastErr = b.actions.CastBallot(b.view.VoteRef, ballot)
+	if b.lastErr == nil {
+		b.step = stepBallotSent
+		delete(b.drafts, b.view.VoteRef)
+		b.storeDraft()
+	}
+	b.Refresh()
+}
+
+// changeBallot shows the choices again, so that the user can change a ballot.
+func (b *Ballot) changeBallot() {
+	b.step, b.selection, b.remarkField = stepChoosing, nil, nil
+	if own := b.view.OwnBallot; b.view.IsWrittenOpinion && own != nil && own.Remark != "" {
+		b.createRemarkField(own.Remark)
+	}
+	b.Refresh()
+}
+
+// viewDocument minimises the ballot and opens the page that the vote is about.
+func (b *Ballot) viewDocument() {
+	b.minimize()
+	if b.OnViewDocument != nil {
+		b.OnViewDocument(b.view)
+	}
+}

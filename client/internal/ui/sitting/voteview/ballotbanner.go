@@ -1,0 +1,109 @@
+package voteview
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/sitting/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+)
+
+// buildMinimizedBanner builds the minimised banner for a pending vote or a result.
+func (b *Ballot) buildMinimizedBanner() fyne.CanvasObject {
+	v := b.view
+	open := func() { b.minimized = false; b.Refresh() }
+	text, action, icon, color := b.bannerContent()
+	text, label := b.bannerLabel(text)
+	buttons := []fyne.CanvasObject{widget.NewButton(action, widget.ButtonTinted, open)}
+	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
+		b.timeLeftChip = followTimeLeft(newTimeLeftChip(), v.ClosesAt)
+		buttons = append([]fyne.CanvasObject{b.timeLeftChip}, buttons...)
+	}
+	if v.MayVote && v.IsWrittenOpinion {
+		buttons = append(buttons, widget.NewButton(i18n.T("vote.ahead.later"), widget.ButtonPlain, b.snooze))
+	}
+	if !v.MayVote && !b.isUnsent() {
+		buttons = append(buttons, widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, b.dismiss))
+	}
+	line := widget.Row(12, 1, widget.NewIcon(icon, color, 28), label)
+	content, fill := widget.Column(8, line, widget.DialogButtons(buttons...)), theme.CardBackground
+	if (len(buttons) == 1 || v.UserRunsSitting && v.BallotState == votes.BallotCounted) && !b.isNarrowerThan(600) {
+		content = widget.Row(theme.Gap, 0, append([]fyne.CanvasObject{line}, buttons...)...)
+	}
+	kind := widget.BannerInfo
+	if v.MayVote || b.isUnsent() {
+		fill, kind = theme.NoticeBackground, widget.BannerNotice
+	}
+	summary := widget.NewBanner(kind, text, action, open)
+	return widget.NewPanel(content).WithColors(fill, theme.BorderColor).WithSummary(summary)
+}
+
+// bannerContent returns the banner's text, which never includes the user's choice, and the label of its button.
+func (b *Ballot) bannerContent() (text, action string, icon icons.Name, color fyne.ThemeColorName) {
+	v := b.view
+	icon, color = icons.Vote, theme.AccentColor
+	switch {
+	case v.State == meeting.Announced && v.BallotState != votes.BallotLate:
+		text, action = translatePhrase(v.Result.Sentence), i18n.T("vote.result")
+		if v.Result.IsAmendment {
+			text = i18n.JoinWithDots(i18n.T("vote.kind.amendment"), text)
+		}
+	case v.State.IsVoid():
+		text, action = i18n.T("vote.state."+string(v.State))+": "+v.Question, i18n.T("common.open")
+	case b.isUnsent():
+		text, action, icon, color = i18n.T("vote.unsent_notice"), i18n.T("common.open"), icons.CloudOff, theme.NoticeColor
+		if v.UserRunsSitting {
+			text = i18n.T("vote.unsent_notice_chair")
+		}
+	case v.MayVote && v.IsWrittenOpinion:
+		text, action = i18n.T("vote.ahead.asked")+": "+v.Question, i18n.T("vote.ahead.answer")
+	case v.MayVote:
+		text, action = i18n.T("vote.pending_banner")+": "+v.Question, i18n.T("vote.return")
+	case v.BallotState == votes.BallotCounted && !v.IsWrittenOpinion:
+		// Most questions start with "Approve", so "Recorded: <question>" would read as the choice or the result.
+		if text, action = i18n.T("vote.counted"), i18n.T("common.open"); !v.CountedAt.IsZero() {
+			text = i18n.T("vote.counted_at", datefmt.Time(v.CountedAt.Local()))
+		}
+	default:
+		text, action = i18n.Join(": ", ballotOutcome(v.BallotState), v.Question), i18n.T("common.open")
+	}
+	return text, action, icon, color
+}
+
+// ballotOutcome returns the server's answer to the user's ballot, or "" if there is none.
+func ballotOutcome(s votes.BallotState) string {
+	switch s {
+	case votes.BallotCounted:
+		return i18n.T("vote.counted")
+	case votes.BallotLate:
+		return i18n.T("vote.late")
+	case votes.BallotRefused:
+		return i18n.T("vote.refused")
+	}
+	return ""
+}
+
+// bannerLabel shortens a text to fit the banner, and returns it with the object that shows it.
+func (b *Ballot) bannerLabel(text string) (string, fyne.CanvasObject) {
+	v := b.view
+	limit := 160
+	isCurrentResult := v.State == meeting.Announced && v.Item.IsCurrent && !v.UserInOtherSitting // it needs no origin
+	if b.isNarrowerThan(420) && !isCurrentResult || b.isNarrowerThan(240) {
+		limit = 60
+	}
+	if b.isNarrowerThan(240) && v.MayVote && !v.IsWrittenOpinion {
+		text = i18n.T("vote.pending_banner")
+	}
+	if r := []rune(text); len(r) > limit {
+		text = string(r[:limit-1]) + "…"
+	}
+	label := widget.NewText(text, widget.StyleBody)
+	if isCurrentResult {
+		return text, label
+	}
+	return text, b.withOrigin(label)
+}

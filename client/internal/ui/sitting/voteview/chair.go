@@ -1,0 +1,488 @@
+package voteview
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/sitting/votes"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/chart"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
+)
+
+// ChairActions is the part of the vote service needed to run votes.
+type ChairActions interface {
+	ListVotes(meetingID string) votes.VoteListView
+	// ItemVotes lists the votes of one item, or of the running item for "".
+	ItemVotes(meetingID string, item meeting.ItemID) votes.VoteListView
+	// RefreshVoteStatus asks the server which voters are ready. The panel repeats the call while it lists them.
+	RefreshVoteStatus(vote agenda.VoteRef)
+	ExtendVote(vote agenda.VoteRef, extra time.Duration) error
+	// RepeatVote prepares the next round and returns the new vote.
+	RepeatVote(vote agenda.VoteRef, asOpenVote bool) (newVote agenda.VoteRef, err error)
+	// EligibleVoters lists the people who see an item.
+	EligibleVoters(meetingID string, item meeting.ItemID) votes.EligibleVoters
+	PossibleTellers(vote agenda.VoteRef) []votes.EligibleVoter
+	// ManualTally returns the manual tally form. ok is false if this user has none.
+	ManualTally(vote agenda.VoteRef) (tally votes.ManualTallyView, ok bool)
+	// CastBallotFor enters a ballot on behalf of someone who votes orally.
+	CastBallotFor(vote agenda.VoteRef, person meeting.PersonID, b poll.Ballot) error
+	Download(request protocol.Request[protocol.File], done func(protocol.File, error))
+}
+
+// voteTimeExtension is the time that one tap adds to a vote.
+const voteTimeExtension = 2 * time.Minute
+
+// ChairPanel is the panel for running the votes of the current item. All methods must be called on the main goroutine.
+type ChairPanel struct {
+	actions                      ChairActions
+	commands                     device.Submitter
+	draftStore                   pane.DraftStore
+	meetingID                    string
+	saveFile                     FileSaver // nil if saving is not supported
+	lifecycle                    *pane.Lifecycle
+	stack                        *pane.Stack
+	view                         votes.VoteListView
+	lastErr                      error
+	successMessageTranslationKey string // i18n key of the last success message
+	isAtDesk                     bool   // it belongs to a SecretaryPanel
+	// These are the name lists of the vote page: ballots cast, eligible voters, and voters who have not voted yet.
+	voterList, eligibleList, notVotedList *nameList
+	// cachedNextStepButton and timeLeftChip are reused when the vote page is rebuilt.
+	cachedNextStepButton *widget.Button
+	timeLeftChip         *widget.Chip
+	// cachedVoteListButtons holds the buttons of the list of all votes, which are also reused.
+	cachedVoteListButtons map[voteListButtonCacheKey]*widget.Button
+}
+
+// NewChairPanel creates the panel for the meeting with the given ID. save may be nil.
+func NewChairPanel(actions ChairActions, commands device.Submitter, drafts pane.DraftStore, meetingID string, save FileSaver) *ChairPanel {
+	return &ChairPanel{actions: actions, commands: commands, draftStore: drafts, meetingID: meetingID, saveFile: save, lifecycle: pane.NewLifecycle(),
+		voterList: newNameList(8), eligibleList: newNameList(4), notVotedList: newNameList(4)}
+}
+
+// Attach sets the stack on which the panel opens its pages.
+func (c *ChairPanel) Attach(stack *pane.Stack) { c.stack = stack }
+
+// Close releases the panel and ignores later server replies.
+func (c *ChairPanel) Close() { c.lifecycle.End() }
+
+// Refresh loads the votes for the panel's pages and for Status.
+func (c *ChairPanel) Refresh() {
+	c.view = c.actions.ItemVotes(c.meetingID, "")
+	if errors.Is(c.lastErr, device.ErrCloseVoteOffline) && !c.view.Status.ConnState.IsDisconnected() {
+		c.lastErr = nil
+	}
+	for _, r := range c.view.Votes {
+		resultMayChange := r.State == meeting.Tallied && (r.Result == nil || r.CloseCause == meeting.ClosedByManualTally)
+		if r.State == meeting.QuestionDisplayed || r.State == meeting.AcceptingBallots || r.State == meeting.PollClosed || resultMayChange {
+			c.actions.RefreshVoteStatus(r.VoteRef)
+		}
+	}
+}
+
+func (c *ChairPanel) showCommandResult(err error) {
+	c.lastErr, c.successMessageTranslationKey = err, ""
+	c.Refresh()
+	c.stack.Refresh()
+}
+
+func (c *ChairPanel) confirm(confirmation widget.Confirmation, onConfirm func()) {
+	if on := pane.CanvasOf(c.stack.Object()); on != nil {
+		widget.NewConfirmDialog(confirmation, onConfirm).ShowOn(on)
+	}
+}
+
+// statusBanners returns banners with the result of the last command. They are placed where they do not shift any
+// button.
+func (c *ChairPanel) statusBanners() (out []fyne.CanvasObject) {
+	if c.lastErr != nil {
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(c.lastErr), i18n.T("common.close"), func() { c.showCommandResult(nil) }))
+	}
+	if c.successMessageTranslationKey != "" {
+		out = append(out, widget.NewWrappingRow(8, widget.NewChip(i18n.T(c.successMessageTranslationKey), widget.ChipPositive).WithIcon(icons.Check)))
+	}
+	return out
+}
+
+// voteSummary returns the status of a vote in one line.
+func voteSummary(vote votes.VoteRow) string {
+	parts := []string{i18n.T("vote.mode." + string(vote.Mode))}
+	if !vote.Seats.Empty() {
+		parts = append(parts, translatePhrase(vote.Seats))
+	}
+	if vote.IsManual {
+		parts = append(parts, manualMethodLabel(vote.Mode))
+	}
+	switch {
+	case vote.Obstacle != "":
+		parts = append(parts, obstacleText(vote))
+	case vote.State == meeting.Prepared || vote.State == meeting.QuestionDisplayed:
+		if n, known := countConnectedVoters(vote); known && !vote.IsWrittenOpinion {
+			parts = append(parts, i18n.T("vote.chair.ready", n, len(vote.Electors)))
+		}
+	case vote.State == meeting.AcceptingBallots:
+		parts = append(parts, i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount))
+		if vote.IsWrittenOpinion && !vote.Deadline.IsZero() {
+			parts = append(parts, i18n.T("vote.ahead.until", formatDeadline(vote.Deadline)))
+		}
+	case vote.State.IsVoid():
+		parts = append(parts, vote.Reason)
+	case vote.Result != nil:
+		parts = append(parts, translatePhrase(vote.Result.Sentence))
+	}
+	return strings.Join(parts, " · ")
+}
+
+// liveDeadline returns when a vote in the room closes, or zero. A written opinion shows its date instead.
+func liveDeadline(vote votes.VoteRow) (at time.Time) {
+	if vote.HasDeadline && !vote.IsWrittenOpinion {
+		at = vote.ClosesAt
+	}
+	return at
+}
+
+// cardChips returns the chips of a vote in a list. timeLeft belongs to the list, in which only one vote can count down.
+func cardChips(vote votes.VoteRow, timeLeft *widget.Chip) []*widget.Chip {
+	if liveDeadline(vote).IsZero() {
+		return buildVoteStatusChips(vote)
+	}
+	return append(buildVoteStatusChips(vote), timeLeft)
+}
+
+func buildVoteStatusChips(vote votes.VoteRow) []*widget.Chip {
+	kind := widget.ChipNeutral
+	switch vote.State {
+	case meeting.AcceptingBallots:
+		kind = widget.ChipPositive
+	case meeting.QuestionDisplayed, meeting.PollClosed, meeting.Tallied:
+		kind = widget.ChipWaiting
+	}
+	chips := []*widget.Chip{widget.NewChip(i18n.T("vote.state."+string(vote.State)), kind)}
+	if vote.EarlierRounds > 0 {
+		chips = append(chips, widget.NewChip(i18n.T("vote.round", vote.EarlierRounds+1), widget.ChipNeutral))
+	}
+	if vote.IsReplaced {
+		chips = append(chips, widget.NewChip(i18n.T("vote.replaced"), widget.ChipNeutral))
+	}
+	return chips
+}
+
+// countConnectedVoters counts the voters with a connected device. known reports whether that information is available.
+func countConnectedVoters(vote votes.VoteRow) (n int, known bool) {
+	for _, e := range vote.Electors {
+		known = known || e.ConnectionKnown
+		if e.Connected {
+			n++
+		}
+	}
+	return n, known
+}
+
+func findVote(all []votes.VoteRow, vote agenda.VoteRef) (votes.VoteRow, bool) {
+	i := slices.IndexFunc(all, func(r votes.VoteRow) bool { return r.VoteRef == vote })
+	if i < 0 {
+		return votes.VoteRow{}, false
+	}
+	return all[i], true
+}
+
+// OpenVotePage opens the page of one vote on top of the console.
+func (c *ChairPanel) OpenVotePage(vote agenda.VoteRef) {
+	part := pane.NewSpaceFillingComponent()
+	refresh := func() bool {
+		c.actions.RefreshVoteStatus(vote)
+		list := c.actions.ItemVotes(c.meetingID, vote.Item)
+		r, ok := findVote(list.Votes, vote)
+		if ok {
+			followTimeLeft(c.timeLeftChip, liveDeadline(r))
+			isOffline := list.Status.ConnState.IsDisconnected()
+			part.RebuildIfChanged([]any{r, isOffline, device.ErrorCode(c.lastErr), c.successMessageTranslationKey},
+				func() fyne.CanvasObject { return c.buildVotePage(r, isOffline) })
+		}
+		return ok
+	}
+	c.lastErr, c.successMessageTranslationKey = nil, ""
+	c.cachedNextStepButton = widget.NewButton("", widget.ButtonFilled, nil).WithDoubleTapGuard()
+	if !c.showsTables() {
+		c.cachedNextStepButton.WithHeight(widget.ButtonHeightExtraLarge)
+	}
+	c.timeLeftChip = newTimeLeftChip()
+	c.voterList, c.eligibleList, c.notVotedList = newNameList(8), newNameList(4), newNameList(4)
+	c.voterList.AllowsTable, c.eligibleList.AllowsTable, c.notVotedList.AllowsTable = c.isAtDesk, c.isAtDesk, c.isAtDesk
+	if refresh() {
+		c.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
+	}
+}
+
+func (c *ChairPanel) buildVotePage(vote votes.VoteRow, isOffline bool) fyne.CanvasObject {
+	var chips []fyne.CanvasObject
+	for _, chip := range buildVoteStatusChips(vote) {
+		chips = append(chips, chip)
+	}
+	chips = append(chips, modeChip(vote.Mode))
+	if isOffline { // the page covers the banner of the screen below it
+		chips = append(chips, widget.NewChip(i18n.T("state.offline_short"), widget.ChipOffline))
+	}
+	if !liveDeadline(vote).IsZero() {
+		chips = append(chips, c.timeLeftChip)
+	}
+	if vote.CorrectionCount > 0 {
+		chips = append(chips, widget.NewChip(upperFirst(i18n.T("vote.corrected")), widget.ChipNeutral))
+	}
+	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, chips...), widget.NewText(vote.Question, widget.StyleHeading), widget.NewText(translatePhrase(vote.Threshold), widget.StyleSecondary)}
+	objects = append(objects, matterSection(vote)...)
+	objects = append(objects, buildOpinionDeadlineText(vote.IsWrittenOpinion, vote.Deadline)...)
+	if vote.DeadlineUncertain {
+		objects = append(objects, widget.NewText(i18n.T("vote.ahead.deadline_lunar"), widget.StyleSecondary))
+	}
+	state, people, buttons := c.buildSectionForVoteState(vote), c.buildPeople(vote), []fyne.CanvasObject{c.secondaryButtons(vote)}
+	switch {
+	case c.showsTables():
+		return c.buildDeskPage(vote, slices.Concat(objects, state, buttons), people)
+	case vote.State == meeting.AcceptingBallots || vote.State == meeting.Prepared || vote.State == meeting.QuestionDisplayed:
+		objects = slices.Concat(objects, buttons, state, people)
+	default:
+		objects = slices.Concat(objects, state, people, buttons)
+	}
+	return pane.FormLayout(i18n.T("vote.title"), func() { c.stack.Back() }, pane.FooterWithNotices(c.nextStepButton(vote), c.statusBanners()...), objects...)
+}
+
+// showsTables is false in the chair's console, where the page is a narrow side panel.
+func (c *ChairPanel) showsTables() bool { return c.isAtDesk && theme.HasMouseDensity() }
+
+// buildDeskPage puts the people beside the facts, and the next step at the top right.
+func (c *ChairPanel) buildDeskPage(vote votes.VoteRow, facts, people []fyne.CanvasObject) fyne.CanvasObject {
+	const minFactsWidth, peopleWidth = 440, 700
+	h := widget.PageHeader{Title: i18n.T("vote.title"), OnBack: func() { c.stack.Back() }}
+	if next := c.nextStepButton(vote); next != nil {
+		h.Actions = append(h.Actions, next)
+	}
+	body := pane.ScrollColumn(pane.WithSideColumn(widget.Column(theme.Gap, facts...), widget.Column(8, people...), minFactsWidth, peopleWidth))
+	return widget.NewTopMiddleBottomLayout(h.Build(nil), widget.WithNotices(body, pane.BannerStack(c.statusBanners())), nil)
+}
+
+// buildPeople lists who is ready, who has not voted or how each voted, depending on the vote's state.
+func (c *ChairPanel) buildPeople(vote votes.VoteRow) []fyne.CanvasObject {
+	switch {
+	case vote.State == meeting.Prepared, vote.State == meeting.QuestionDisplayed:
+		return c.buildVoterConnectionList(vote)
+	case vote.State == meeting.AcceptingBallots:
+		return c.buildNotYetVoted(vote)
+	case vote.State == meeting.PollClosed, vote.State == meeting.Cancelled, vote.Result == nil:
+		return nil
+	}
+	return buildBallotListByVoter(c.voterList, *vote.Result, c.newOpinionFormDownloader(vote))
+}
+
+// buildSectionForVoteState shows an obstacle, the turnout or the result, depending on the vote's state.
+func (c *ChairPanel) buildSectionForVoteState(vote votes.VoteRow) []fyne.CanvasObject {
+	switch vote.State {
+	case meeting.Prepared, meeting.QuestionDisplayed:
+		if vote.IsWrittenOpinion || vote.CannotPassReason.Empty() {
+			return nil
+		}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.hopeless", translatePhrase(vote.CannotPassReason)), "", nil)}
+	case meeting.AcceptingBallots:
+		return c.buildTurnout(vote)
+	case meeting.PollClosed:
+		out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.chair.counting"), widget.StyleCardTitle)}
+		if n := vote.VotedCount - vote.BallotsReceived; vote.Mode == poll.Secret && vote.UserManagesVote && n > 0 {
+			out = append(out, widget.NewText(i18n.T("vote.chair.on_their_way", n), widget.StyleBody))
+		}
+		return out
+	case meeting.Cancelled:
+		return []fyne.CanvasObject{widget.NewText(i18n.T("chair.reason")+": "+vote.Reason, widget.StyleBody)}
+	}
+	if vote.Result == nil {
+		key := "vote.chair.wait_result"
+		if !vote.UserManagesVote {
+			key = "vote.wait_announce"
+		}
+		return []fyne.CanvasObject{widget.NewText(i18n.T(key), widget.StyleCardTitle)}
+	}
+	var out []fyne.CanvasObject
+	if !vote.ResultIsPublic {
+		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T("vote.chair.only_you"), "", nil))
+	}
+	return append(out, buildResult(*vote.Result, false, false)...)
+}
+
+// buildTurnout shows how many have voted, but never their choices.
+func (c *ChairPanel) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
+	bar := chart.NewResultBar(44, chart.ResultBarSegment{Count: vote.VotedCount, Appearance: widget.AnswerPlain}, chart.ResultBarSegment{Count: max(vote.VoterCount-vote.VotedCount, 0), IsNonVoters: true})
+	out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount), widget.StyleTitle), bar}
+	if vote.Mode == poll.Secret && vote.UserManagesVote { // others are not told
+		out = append(out, widget.NewText(i18n.T("vote.chair.in_box", vote.BallotsReceived), widget.StyleSecondary))
+	}
+	if len(vote.DisconnectedVoterNames) > 0 {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.held", strings.Join(vote.DisconnectedVoterNames, ", ")), i18n.T("vote.chair.extend"), func() { c.extendVote(vote) }))
+	}
+	return out
+}
+
+func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObject) {
+	if len(vote.NotYetVoted) == 0 {
+		out = append(out, widget.NewWrappingRow(8, widget.NewChip(i18n.T("vote.chair.all_voted"), widget.ChipPositive).WithIcon(icons.Check)))
+		if len(vote.EnteredBallots) == 0 {
+			return out
+		}
+	} else {
+		out = append(out, widget.NewText(i18n.T("vote.chair.not_yet", len(vote.NotYetVoted)), widget.StyleCardTitle))
+	}
+	if vote.CanVoteOnBehalf {
+		out = append(out, widget.NewText(i18n.T("vote.for.tap"), widget.StyleSecondary))
+	}
+	rows := make([]nameRow, len(vote.NotYetVoted))
+	for i, e := range vote.NotYetVoted {
+		var voteFor func()
+		if vote.CanVoteOnBehalf {
+			voteFor = func() { c.openVoteOnBehalf(vote, e) }
+		}
+		rows[i] = nameRow{ID: string(e.ID), Name: e.Name, Cells: []table.Cell{{Text: e.Position}, connectionCell(e)}, OnPress: voteFor, Objects: func() []fyne.CanvasObject {
+			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: e.Name, Subtitle: e.Position, Compact: true, ShowChevron: voteFor != nil}
+			if e.ConnectionKnown && !e.Connected {
+				data.Chips = []*widget.Chip{widget.NewChip(disconnectedLabel(e), widget.ChipOffline)}
+			}
+			return []fyne.CanvasObject{widget.NewCard(data, voteFor)}
+		}}
+	}
+	if rows = slices.Concat(rows, c.enteredBallotRows(vote)); c.showsTables() {
+		rows = c.notVotedList.KeepRows(rows, func(id string) table.Cell {
+			if slices.ContainsFunc(vote.Electors, func(e votes.VoterRow) bool { return e.Voted && string(e.ID) == id }) {
+				return table.Cell{Text: i18n.T("vote.desk.voted"), Color: theme.PositiveColor}
+			}
+			return table.Cell{Text: i18n.T("vote.desk.no_longer_awaited")}
+		})
+	}
+	return append(out, c.notVotedList.TableOrList(rows, positionColumn(), table.Column{Width: 190}))
+}
+
+func (c *ChairPanel) extendVote(vote votes.VoteRow) {
+	by := voteTimeExtension
+	if vote.IsWrittenOpinion {
+		by = opinionDeadlineExtension
+	}
+	c.showCommandResult(c.actions.ExtendVote(vote.VoteRef, by))
+}
+
+// nextStepButton returns the large button for the vote's next step, or nil. The button is reused, because a new button
+// ignores presses for a moment. If each incoming ballot recreated the button, the chair could not press it.
+func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
+	step := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
+		c.cachedNextStepButton.OnTapped = do
+		c.cachedNextStepButton.SetIcon(icon)
+		if vote.HasPendingCommand { // waiting for the server's response
+			key = "chair.under_way"
+		}
+		c.cachedNextStepButton.SetLabel(i18n.T(key))
+		c.cachedNextStepButton.SetEnabled(!vote.HasPendingCommand)
+		return c.cachedNextStepButton
+	}
+	switch {
+	case vote.CanShowQuestion:
+		return step("vote.chair.pose", icons.Presentation, func() {
+			if vote.IsManual { // it has no later step before the hands go up
+				c.afterBodyWarning(vote, c.poseVote)
+			} else {
+				c.poseVote(vote)
+			}
+		})
+	case isTallyNext(vote):
+		return step("vote.figures.enter", icons.Pencil, func() { c.OpenTallyForm(vote.VoteRef) })
+	case vote.CanOpen && vote.IsWrittenOpinion:
+		return step("vote.ahead.send", icons.Send, func() { c.afterBodyWarning(vote, c.openVote) })
+	case vote.CanOpen:
+		return step("vote.chair.open", icons.Play, func() { c.confirmOpenVote(vote) })
+	case vote.CanClose && !vote.IsWrittenOpinion:
+		return step("vote.chair.close", icons.Check, func() { c.confirmCloseVote(vote) })
+	case vote.CanAnnounce && vote.Result != nil:
+		return step("vote.chair.announce", icons.Tv, func() {
+			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.AnnounceVote{Item: vote.Item, Vote: vote.Vote, Recounts: vote.Recounts}))
+		})
+	}
+	return nil
+}
+
+func (c *ChairPanel) poseVote(vote votes.VoteRow) {
+	c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.PoseVote{Item: vote.Item, Vote: vote.Vote, PlanDigest: vote.PlanDigest}))
+}
+
+func (c *ChairPanel) openVote(vote votes.VoteRow) {
+	c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.OpenVote{Item: vote.Item, Vote: vote.Vote, PlanDigest: vote.PlanDigest}))
+}
+
+// afterBodyWarning calls begin, but asks first if the vote may not be the decision of a body.
+func (c *ChairPanel) afterBodyWarning(vote votes.VoteRow, begin func(votes.VoteRow)) {
+	if vote.BodyDoubt == "" {
+		begin(vote)
+		return
+	}
+
+	question := widget.Confirmation{
+		Title:    i18n.T("vote.chair.open_anyway"),
+		HelpText: display.BodyDoubt(vote.BodyDoubt),
+		YesLabel: i18n.T("vote.chair.open"),
+		NoLabel:  i18n.T("common.cancel"),
+	}
+	c.confirm(question, func() { begin(vote) })
+}
+
+// confirmOpenVote opens the vote. It first asks the chair if that is needed.
+func (c *ChairPanel) confirmOpenVote(vote votes.VoteRow) {
+	open := func() { c.openVote(vote) }
+	if question, isNeeded := openVoteConfirmation(vote); isNeeded {
+		c.confirm(question, open)
+		return
+	}
+	open()
+}
+
+func (c *ChairPanel) confirmCloseVote(vote votes.VoteRow) {
+	c.confirm(closeVoteConfirmation(vote), func() {
+		c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.CloseVote{Item: vote.Item, Vote: vote.Vote}))
+	})
+}
+
+// secondaryButtons returns the buttons for the other actions on a vote.
+func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	add := func(can bool, key string, kind widget.ButtonKind, icon icons.Name, do func()) {
+		if can {
+			out = append(out, widget.NewButton(i18n.T(key), kind, do).WithIcon(icon))
+		}
+	}
+	add(vote.CanRemind, "vote.chair.remind", widget.ButtonTinted, icons.Bell, func() {
+		c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.RemindVoters{Item: vote.Item, Vote: vote.Vote}))
+	})
+	add(vote.CanClose && vote.IsWrittenOpinion, "vote.ahead.close", widget.ButtonTinted, icons.Check, func() { c.confirmCloseVote(vote) })
+	add(vote.CanExtend && vote.IsWrittenOpinion, "vote.ahead.extend", widget.ButtonTinted, icons.Clock, func() { c.extendVote(vote) })
+	add(vote.CanExtend && !vote.IsWrittenOpinion, "vote.chair.extend", widget.ButtonTinted, icons.Clock, func() { c.extendVote(vote) })
+	add(vote.CanEnterTally && !isTallyNext(vote), "vote.figures.enter", widget.ButtonTinted, icons.Pencil, func() { c.OpenTallyForm(vote.VoteRef) })
+	add(vote.CanCorrectTally, "vote.figures.correct", widget.ButtonTinted, icons.Pencil, func() { c.OpenTallyForm(vote.VoteRef) })
+	add(vote.CanAppointTellers, "vote.chair.tellers", widget.ButtonTinted, icons.Users, func() { c.openTellersForm(vote) })
+	add(vote.CanRepeat, repeatLabelKey(vote), widget.ButtonTinted, icons.RefreshCw, func() { c.repeatVote(vote.VoteRef, false) })
+	add(vote.CanRepeat && vote.Result != nil && vote.Result.CanRepeatAsNonSecret, "vote.chair.repeat_openly", widget.ButtonTinted, icons.Users, func() { c.repeatVote(vote.VoteRef, true) })
+	c.addDownloadButtons(vote, add)
+	add(vote.CanAnnul, "vote.chair.annul", widget.ButtonDestructive, icons.X, func() { c.openAnnulForm(vote) })
+	add(vote.CanCancel, "vote.chair.cancel", widget.ButtonDestructive, icons.X, func() { c.openCancelForm(vote) })
+	buttons := widget.NewWrappingRow(10, pane.WithDestructiveInMenu(out)...)
+	if vote.IsManual && vote.Mode == poll.Secret && (vote.State == meeting.Prepared || vote.State == meeting.QuestionDisplayed) {
+		return widget.Column(10, buttons, widget.NewText(i18n.T("vote.chair.print_ballots"), widget.StyleSecondary))
+	}
+	return buttons
+}
