@@ -134,16 +134,16 @@ linters:
           deny:
             - { pkg: github.com/minio/minio-go, desc: use S3 only in server/internal/store/blob/s3 }
         one-renderer:
-          files: ["$all", "!**/server/internal/document/pdf/*.go"]
+          files: ["$all", "!**/server/internal/files/pdf/*.go"]
           deny:
-            - { pkg: github.com/klippa-app/go-pdfium, desc: use pdfium only in server/internal/document/pdf }
-            - { pkg: github.com/tetratelabs/wazero, desc: use pdfium only in server/internal/document/pdf }
+            - { pkg: github.com/klippa-app/go-pdfium, desc: use pdfium only in server/internal/files/pdf }
+            - { pkg: github.com/tetratelabs/wazero, desc: use pdfium only in server/internal/files/pdf }
         one-annotator:
-          files: ["$all", "!**/server/internal/document/annotate/*.go", "!**/server/internal/document/signature/**/*.go", "!**/server/internal/document/signature/*.go",
-            "!**/server/internal/document/pades/*.go", "!**/server/internal/document/pdffont/*.go", "!**/server/internal/document/pdfjoin/*.go",
+          files: ["$all", "!**/server/internal/files/annotate/*.go", "!**/server/internal/files/signature/**/*.go", "!**/server/internal/files/signature/*.go",
+            "!**/server/internal/official/pades/*.go", "!**/server/internal/files/pdffont/*.go", "!**/server/internal/files/pdfjoin/*.go",
             "!**/test/fixtures/*.go"] # shortens a PDF for tests
           deny:
-            - { pkg: github.com/pdfcpu/pdfcpu, desc: "use pdfcpu only in server/internal/document/{annotate,signature,pades,pdffont,pdfjoin}" }
+            - { pkg: github.com/pdfcpu/pdfcpu, desc: "use pdfcpu only in server/internal/files/document/{annotate,signature,pades,pdffont,pdfjoin}" }
         one-discovery:
           files: ["$all", "!**/shared/discovery/*.go", "!**/server/internal/auth/pki/acme_test.go"] # the test CA needs a DNS server
           deny:

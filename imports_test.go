@@ -297,7 +297,7 @@ func TestWebClientHasNoUnneededDependencies(t *testing.T) {
 		"github.com/alecthomas/kong", "github.com/grandcat/zeroconf", "github.com/miekg/dns", "github.com/gorilla/websocket",
 		"golang.org/x/net/ipv4", "golang.org/x/net/ipv6", "github.com/prometheus", "codeberg.org/go-pdf/fpdf", "github.com/pdfcpu/pdfcpu",
 		"github.com/ebitengine/purego", "software.sslmate.com/src/go-pkcs12",
-		module + "shared/typeset", module + "server/internal/app/demodata", "os/exec", "go/doc", "net/http/pprof", "net/http/httptest", "testing",
+		module + "server/typeset", module + "server/internal/app/demodata", "os/exec", "go/doc", "net/http/pprof", "net/http/httptest", "testing",
 	}
 	seen, natively := false, map[string]bool{}
 	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
@@ -356,20 +356,20 @@ func TestLibrariesHaveOneImporter(t *testing.T) {
 		"database/sql":                     {"server/internal/store/sqlite"},
 		"github.com/jackc":                 {"server/internal/store/postgres"},
 		"github.com/minio/minio-go":        {"server/internal/store/blob/s3"},
-		"github.com/klippa-app/go-pdfium":  {"server/internal/document/pdf"},
-		"github.com/tetratelabs/wazero":    {"server/internal/document/pdf"},
-		"github.com/pdfcpu/pdfcpu":         {"server/internal/document/annotate", "server/internal/document/signature", "server/internal/document/pades", "server/internal/document/pdffont", "server/internal/document/pdfjoin"},
+		"github.com/klippa-app/go-pdfium":  {"server/internal/files/pdf"},
+		"github.com/tetratelabs/wazero":    {"server/internal/files/pdf"},
+		"github.com/pdfcpu/pdfcpu":         {"server/internal/files/annotate", "server/internal/files/signature", "server/internal/official/pades", "server/internal/files/pdffont", "server/internal/files/pdfjoin"},
 		"github.com/ebitengine/purego":     {"client/internal/platform/signkey"},
 		"github.com/arran4/golang-ical":    {"server/internal/notify/invite"},
 		"github.com/wneessen/go-mail":      {"server/internal/notify/mailqueue"},
 		"github.com/go-ldap/ldap":          {"server/internal/auth/identity"},
 		"github.com/coreos/go-oidc":        {"server/internal/auth/identity"},
 		"github.com/grandcat/zeroconf":     {"shared/discovery"},
-		"github.com/danielgtaylor/huma":    {"server/internal/openapi"},
-		"github.com/aymanbagabas/go-udiff": {"server/internal/document/versiondiff"},
+		"github.com/danielgtaylor/huma":    {"server/internal/web/openapi"},
+		"github.com/aymanbagabas/go-udiff": {"server/internal/files/versiondiff"},
 		"rsc.io/qr":                        {"shared/discovery"},
-		"codeberg.org/go-pdf/fpdf":         {"shared/typeset"},
-		"github.com/cloudflare/circl":      {"shared/ballot", "server/internal/vote/ballotbox"},
+		"codeberg.org/go-pdf/fpdf":         {"server/typeset"},
+		"github.com/cloudflare/circl":      {"shared/ballot", "server/internal/engine/ballotbox"},
 		"fyne.io":                          {"client/internal/ui", "client/internal/platform/pointer", "client/internal/platform/android"},
 	}
 	found := map[string]bool{}

@@ -9,7 +9,7 @@ set -eu
 version=${1:-unknown}
 cd "$(dirname "$0")/.."
 go=packaging/go.sh
-into=${INTO:-server/internal/webclient/files}
+into=${INTO:-server/internal/web/webclient/files}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"phonghop/server/internal/installers"
+	"phonghop/server/internal/web/installers"
 )
 
 type allowInstallersCommand struct {

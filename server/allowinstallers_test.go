@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/server/internal/installers"
+	"phonghop/server/internal/web/installers"
 )
 
 func TestAllowInstallersReplacesTheList(t *testing.T) {

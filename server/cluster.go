@@ -18,10 +18,10 @@ import (
 	"phonghop/server/internal/app"
 	"phonghop/server/internal/auth/secretkey"
 	"phonghop/server/internal/cluster"
+	"phonghop/server/internal/engine/keyring"
 	"phonghop/server/internal/ops/logbuffer"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/sqlite"
-	"phonghop/server/internal/vote/keyring"
 	"phonghop/shared/discovery"
 )
 

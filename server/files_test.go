@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/app"
-	"phonghop/server/internal/document/pdf/pdftest"
+	"phonghop/server/internal/files/pdf/pdftest"
 	"phonghop/server/internal/store/blob/s3/s3test"
 )
 

@@ -17,12 +17,12 @@ import (
 	"github.com/alecthomas/kong"
 
 	"phonghop/server/internal/app/service"
-	"phonghop/server/internal/document/ocr"
-	"phonghop/server/internal/document/pdf"
+	"phonghop/server/internal/export/orgsheet"
+	"phonghop/server/internal/files/ocr"
+	"phonghop/server/internal/files/pdf"
+	"phonghop/server/internal/official/signing"
 	"phonghop/server/internal/ops/fileowner"
 	"phonghop/server/internal/ops/logbuffer"
-	"phonghop/server/internal/orgsheet"
-	"phonghop/server/internal/signing"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/sqlite"
 )

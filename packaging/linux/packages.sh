@@ -28,7 +28,7 @@ if [ "$what" = server ]; then
     sed 's,/usr/local/bin/,/usr/bin/,' "$here/phonghop.service" >"$stage/phonghop.service"
 else
     cp "$program" "$stage/phonghop"
-    cp "$here/phonghop.desktop" "$top/server/internal/webclient/page/icon.svg" "$top/server/internal/webclient/page/icon-512.png" "$stage/"
+    cp "$here/phonghop.desktop" "$top/server/internal/web/webclient/page/icon.svg" "$top/server/internal/web/webclient/page/icon-512.png" "$stage/"
     # The minimum glibc version that the binary requires.
     glibc=$(objdump -T "$program" | grep -o 'GLIBC_[0-9.]*' | sort -Vu | tail -n 1 | cut -d_ -f2)
 fi

@@ -18,7 +18,7 @@ for arch in arm64 amd64; do
     GOOS=darwin GOARCH=$arch CGO_ENABLED=1 packaging/go.sh build -o "$work/$arch" -ldflags "-s -w -X main.version=$version" ./client
 done
 lipo -create -output "$contents/MacOS/phonghop" "$work/arm64" "$work/amd64"
-sips -s format icns server/internal/webclient/page/icon-512.png --out "$contents/Resources/icon.icns" >/dev/null
+sips -s format icns server/internal/web/webclient/page/icon-512.png --out "$contents/Resources/icon.icns" >/dev/null
 numbers=$(packaging/format-version.sh "$version" numbers)
 cat >"$contents/Info.plist" <<PLIST
 <?xml version="1.0" encoding="UTF-8"?>

@@ -18,7 +18,7 @@ trap 'rm -rf "$work"' EXIT
     $here/sign.sh "$dist/$program-windows-amd64.exe"
 done
 $here/icon.sh "$work/phonghop.ico"
-convert -size 164x314 'xc:#0b5a8f' '(' server/internal/webclient/page/icon-512.png -gravity center -extent 360x360 -resize 88x88 ')' \
+convert -size 164x314 'xc:#0b5a8f' '(' server/internal/web/webclient/page/icon-512.png -gravity center -extent 360x360 -resize 88x88 ')' \
     -gravity center -composite -type truecolor "BMP3:$work/side.bmp"
 numbers=$(packaging/format-version.sh "$version" numbers)
 makensis -V2 -INPUTCHARSET UTF8 "-DVERSION=$(packaging/format-version.sh "$version")" "-DNUMBERS=$numbers" "-DDIST=$dist" \

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"phonghop/server/internal/integration"
+	"phonghop/server/internal/web/integration"
 	"phonghop/server/servertest"
 	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"

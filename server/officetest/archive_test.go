@@ -17,7 +17,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/document/signature/signaturetest"
+	"phonghop/server/internal/files/signature/signaturetest"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -47,7 +47,7 @@ func (o *office) attach(name string, file []byte) string {
 
 func (o *office) readTestFile(name string) []byte {
 	o.t.Helper()
-	data, err := os.ReadFile("../internal/document/" + name) //nolint:gosec // a test file
+	data, err := os.ReadFile("../internal/files/document/" + name) //nolint:gosec // a test file
 	o.must(err)
 	return data
 }
@@ -142,7 +142,7 @@ func TestIndexDoesNotCallATypedDocumentWithAnAnnexAScan(t *testing.T) { // [X5]
 	prereq.RequirePrograms(t, "qpdf", "pdftotext")
 	o := startDossierMeeting(t)
 	merged, err := exec.CommandContext(t.Context(), "qpdf", "--warning-exit-0", "--empty", "--pages",
-		"../internal/document/pdf/testdata/contents-by-name.pdf", "../internal/document/testdata/scan.pdf", "1", "--", "-").Output()
+		"../internal/files/pdf/testdata/contents-by-name.pdf", "../internal/files/document/testdata/scan.pdf", "1", "--", "-").Output()
 	o.must(err)
 	report := o.attach("bao-cao.pdf", merged)
 	o.send(dossierChair, dossierMeeting, meeting.OpenSitting{}, meeting.Close{})

@@ -6,7 +6,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 )
 
 // converter is a fake document.Converter. Its PDF has the file's name, but nothing of its content.

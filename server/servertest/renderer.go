@@ -19,15 +19,15 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/document"
-	"phonghop/server/internal/document/annotate"
-	"phonghop/server/internal/document/pdfjoin"
-	"phonghop/server/internal/document/signature"
-	"phonghop/server/internal/document/signature/signaturetest"
-	"phonghop/server/internal/signing"
+	"phonghop/server/internal/files/annotate"
+	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/pdfjoin"
+	"phonghop/server/internal/files/signature"
+	"phonghop/server/internal/files/signature/signaturetest"
+	"phonghop/server/internal/official/signing"
+	"phonghop/server/typeset"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/protocol"
-	"phonghop/shared/typeset"
 )
 
 // TitlePrefixNoText is the title prefix for documents whose pages have no text.

@@ -57,7 +57,7 @@ type testServer struct {
 }
 
 // webClientDir holds the built web client.
-var webClientDir = filepath.Join("..", "..", "server", "internal", "webclient", "files")
+var webClientDir = filepath.Join("..", "..", "server", "internal", "web", "webclient", "files")
 
 var sharedFixtures *fixtures.Cache
 

@@ -62,7 +62,7 @@ func (s buildOverlay) buildServer(t testing.TB) (program string) {
 func (s buildOverlay) useWebClient(t testing.TB, dir string) {
 	t.Helper()
 	for _, name := range []string{"phonghop.wasm.br", "phonghop.wasm.gz", "wasm_exec.js", "built.json"} {
-		s.replaceFile(t, "server/internal/webclient/files/"+name, filepath.Join(dir, name))
+		s.replaceFile(t, "server/internal/web/webclient/files/"+name, filepath.Join(dir, name))
 	}
 }
 

@@ -17,12 +17,12 @@ import (
 
 	"github.com/google/uuid"
 
+	"phonghop/server/typeset"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
-	"phonghop/shared/typeset"
 	"phonghop/test/harness"
 )
 

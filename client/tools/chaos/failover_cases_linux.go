@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"phonghop/client/tools/chaos/ledger"
+	"phonghop/server/typeset"
 	"phonghop/shared/ballot"
-	"phonghop/shared/typeset"
 )
 
 // failoverCase is one failover scenario. Its inject function causes the fault and returns once devices can write again.

@@ -15,8 +15,8 @@ import (
 	"github.com/gorilla/websocket"
 
 	"phonghop/client/tools/chaos/ledger"
+	"phonghop/server/typeset"
 	"phonghop/shared/keypin"
-	"phonghop/shared/typeset"
 )
 
 // testRoom is the room under test, with its people. All simulated clients share it.

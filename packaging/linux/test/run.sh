@@ -65,7 +65,7 @@ mkdir "$root/test/next"
 packaging/linux/packages.sh server "$server" "$arch" v9.0.1 "$root/test/next" >/dev/null
 cp "$here"/{scenarios,helpers}.sh "$root/test/"
 cp docs/admin/linux-service.md "$root/test/"
-cp -r server/internal/document/convert/office/testdata "$root/test/samples"
+cp -r server/internal/files/convert/office/testdata "$root/test/samples"
 
 cat >"$root/etc/systemd/system/scenarios.service" <<END
 [Unit]

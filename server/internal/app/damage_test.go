@@ -12,8 +12,8 @@ import (
 
 	"phonghop/server/internal/app"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/store/sqlite"
-	"phonghop/server/internal/vote/ballotbox"
 )
 
 func mustOpen(t *testing.T, path string) *app.DataDir {

@@ -10,12 +10,12 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/secretkey"
-	"phonghop/server/internal/document/sandbox"
+	"phonghop/server/internal/engine/keyring"
+	"phonghop/server/internal/files/sandbox"
 	"phonghop/server/internal/notify/reminder"
 	"phonghop/server/internal/roomclock"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/sqlite"
-	"phonghop/server/internal/vote/keyring"
 )
 
 // RoomStorageLocation describes where a room's data is stored.

@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/secretkey"
-	"phonghop/server/internal/document/convert/office"
-	"phonghop/server/internal/document/ocr"
-	"phonghop/server/internal/document/pdf"
-	"phonghop/server/internal/document/sandbox"
+	"phonghop/server/internal/files/convert/office"
+	"phonghop/server/internal/files/ocr"
+	"phonghop/server/internal/files/pdf"
+	"phonghop/server/internal/files/sandbox"
 	"phonghop/server/internal/store/sqlite/ballots"
 )
 

@@ -22,7 +22,7 @@ import (
 
 	"phonghop/server/internal/app"
 	"phonghop/server/internal/cluster"
-	"phonghop/server/internal/document/sandbox"
+	"phonghop/server/internal/files/sandbox"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/postgres/pgtest"
 	"phonghop/shared/domain/roster"

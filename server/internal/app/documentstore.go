@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/ops/fileowner"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/store/blob/s3"

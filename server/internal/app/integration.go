@@ -5,8 +5,8 @@ import (
 	"log/slog"
 
 	"phonghop/server/internal/auth/apikey"
-	"phonghop/server/internal/integration"
 	"phonghop/server/internal/notify/webhook"
+	"phonghop/server/internal/web/integration"
 )
 
 // OpenIntegrations loads the room's service accounts and webhooks. Call it once, and then run the webhook service.

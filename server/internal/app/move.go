@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"phonghop/server/internal/auth/secretkey"
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/sqlite"

@@ -15,8 +15,8 @@ import (
 
 	"phonghop/server/internal/app"
 	"phonghop/server/internal/cluster"
-	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/postgres/pgtest"

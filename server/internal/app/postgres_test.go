@@ -12,13 +12,13 @@ import (
 	"testing"
 
 	"phonghop/server/internal/app"
+	"phonghop/server/internal/engine/ballotbox"
+	"phonghop/server/internal/engine/keyring"
 	"phonghop/server/internal/store/blob/s3/s3test"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/postgres/pgtest"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
-	"phonghop/server/internal/vote/ballotbox"
-	"phonghop/server/internal/vote/keyring"
 	"phonghop/shared/ballot"
 	"phonghop/shared/domain/poll"
 )

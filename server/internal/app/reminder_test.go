@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/document/sandbox"
+	"phonghop/server/internal/files/sandbox"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/reminder"
 	"phonghop/shared/domain/task"

@@ -37,7 +37,7 @@ import (
 	"phonghop/server/internal/web"
 	"phonghop/server/internal/web/api"
 	"phonghop/server/internal/web/pages"
-	"phonghop/server/internal/webclient"
+	"phonghop/server/internal/web/webclient"
 	"phonghop/shared/discovery"
 	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/export"
 	"phonghop/server/internal/ops/verifylog"
 	"phonghop/server/internal/store/blob"
@@ -17,7 +18,6 @@ import (
 	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
-	"phonghop/server/internal/vote/ballotbox"
 )
 
 // VerifyResult is the result of Verify. Report is empty if the chain of events is broken.

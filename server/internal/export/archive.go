@@ -10,9 +10,9 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/server/internal/docgen/decree30"
-	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/export/sip"
+	"phonghop/server/internal/official/decree30"
+	"phonghop/server/internal/official/generator"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -58,7 +58,7 @@ type dossierEntry struct {
 }
 
 // listArchive returns the documents of a closed meeting's dossier, and warns of those that it leaves out.
-func (j *Job) listArchive(s meeting.State, data report.MeetingData) ([]dossierEntry, error) {
+func (j *Job) listArchive(s meeting.State, data generator.MeetingData) ([]dossierEntry, error) {
 	if !slices.ContainsFunc(s.OfficialDocument(meeting.OfficialRef{Type: official.Minutes}).Versions, official.Version.WasIssued) && s.Purpose == meeting.ForMeeting {
 		j.Warn(protocol.WarningMinutesNotIssued, "")
 	}
@@ -81,7 +81,7 @@ func (j *Job) listArchive(s meeting.State, data report.MeetingData) ([]dossierEn
 
 // writeArchive writes the dossier of a closed meeting. Stored files are never rewritten, because converting a file to
 // PDF/A would remove its signatures.
-func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, data report.MeetingData) error {
+func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, data generator.MeetingData) error {
 	entries, err := j.listArchive(s, data)
 	if err != nil {
 		return err
@@ -167,7 +167,7 @@ func (j *Job) issuedDocuments(s meeting.State, office org.State) (out []dossierE
 }
 
 // itemDocuments lists the archived versions of an item's documents, and the records of its announced votes.
-func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data report.MeetingData) (out []dossierEntry, err error) {
+func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data generator.MeetingData) (out []dossierEntry, err error) {
 	if !j.includesItem(s, id) {
 		return nil, nil
 	}

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"phonghop/server/internal/document"
-	"phonghop/server/internal/signing"
+	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/official/signing"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/letterhead"
 	"phonghop/shared/protocol"

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 	"phonghop/shared/protocol"
 )
 

@@ -9,9 +9,9 @@ import (
 	"os"
 	"path/filepath"
 
-	"phonghop/server/internal/document"
-	"phonghop/server/internal/document/convert/imagepdf"
 	"phonghop/server/internal/export/sip"
+	"phonghop/server/internal/files/convert/imagepdf"
+	"phonghop/server/internal/files/document"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )

@@ -10,10 +10,10 @@ import (
 	"slices"
 	"strings"
 
-	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/export/bundle"
-	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/server/internal/files/document"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"

@@ -11,16 +11,16 @@ import (
 	"io"
 	"time"
 
-	"phonghop/server/internal/confidential"
-	"phonghop/server/internal/docgen/report"
-	"phonghop/server/internal/document"
-	"phonghop/server/internal/document/annotate"
-	"phonghop/server/internal/document/pdfjoin"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/engine/ballotbox"
+	"phonghop/server/internal/engine/privatenotes"
 	"phonghop/server/internal/export/bundle"
-	"phonghop/server/internal/privatenotes"
-	"phonghop/server/internal/signing"
-	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/server/internal/files/annotate"
+	"phonghop/server/internal/files/confidential"
+	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/pdfjoin"
+	"phonghop/server/internal/official/generator"
+	"phonghop/server/internal/official/signing"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
@@ -50,7 +50,7 @@ type Job struct {
 	Worker       Worker
 	Approvals    *Approvals
 	// Record returns the data for generated documents, including what the person may not see.
-	Record func(ctx context.Context) (report.MeetingData, error)
+	Record func(ctx context.Context) (generator.MeetingData, error)
 	// Strokes returns the person's private annotations on a file.
 	Strokes func(ctx context.Context, item meeting.ItemID, hash string) ([]annotate.Stroke, error)
 	// Extend extends the signatures of an issued version as far as it can, and returns its archival file.

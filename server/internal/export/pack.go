@@ -9,11 +9,11 @@ import (
 	"path/filepath"
 	"slices"
 
-	"phonghop/server/internal/confidential"
-	"phonghop/server/internal/docgen/report"
-	"phonghop/server/internal/document"
-	"phonghop/server/internal/document/annotate"
-	"phonghop/server/internal/document/pdfjoin"
+	"phonghop/server/internal/files/annotate"
+	"phonghop/server/internal/files/confidential"
+	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/pdfjoin"
+	"phonghop/server/internal/official/generator"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -25,12 +25,12 @@ type packWriter struct {
 	folder string // for the temporary files of one document
 
 	sections  []pdfjoin.Section
-	entries   []report.PackEntry
+	entries   []generator.PackEntry
 	targets   []int // the first page of each entry, or 0
 	bookmarks []pdfjoin.Bookmark
 }
 
-func (j *Job) writePack(ctx context.Context, w io.Writer, s meeting.State, data report.MeetingData) error {
+func (j *Job) writePack(ctx context.Context, w io.Writer, s meeting.State, data generator.MeetingData) error {
 	folder, err := j.Documents.MkdirTemp()
 	if err != nil {
 		return err
@@ -51,14 +51,14 @@ func (j *Job) writePack(ctx context.Context, w io.Writer, s meeting.State, data 
 }
 
 // addEntry adds a line to the agenda and, if it has a first page, a bookmark.
-func (p *packWriter) addEntry(e report.PackEntry, firstPage int) {
+func (p *packWriter) addEntry(e generator.PackEntry, firstPage int) {
 	p.entries, p.targets = append(p.entries, e), append(p.targets, firstPage)
 	p.bookmarks = append(p.bookmarks, pdfjoin.Bookmark{Title: e.Title, Level: e.Level, Page: firstPage})
 }
 
 func (p *packWriter) addItem(ctx context.Context, s meeting.State, id meeting.ItemID, progress func(float64) error) error {
 	item, number := s.Items[id], s.ItemNumber(id)
-	entry := report.PackEntry{Title: number + ". " + s.ItemDetails(id).Title, IsItem: true}
+	entry := generator.PackEntry{Title: number + ". " + s.ItemDetails(id).Title, IsItem: true}
 	if item.Parent != "" {
 		entry.Level = 1
 	}
@@ -103,7 +103,7 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, c
 	if len(title) > maxFooterTitle {
 		title = append(title[:maxFooterTitle], '…')
 	}
-	entry := report.PackEntry{Title: "Tài liệu " + label + ": " + d.Title, Note: fmt.Sprintf("%d\u00a0trang", version.Pages), Level: level}
+	entry := generator.PackEntry{Title: "Tài liệu " + label + ": " + d.Title, Note: fmt.Sprintf("%d\u00a0trang", version.Pages), Level: level}
 	footer := "Tài liệu " + label + ": " + string(title)
 	if isAdopted {
 		entry.Note = "đã thông qua, " + entry.Note
@@ -119,7 +119,7 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, c
 	rules, err := p.Confidential.Check(request)
 	if err != nil {
 		p.Warn(protocol.WarningConfidentialOmitted, d.Title)
-		p.addEntry(report.PackEntry{Title: "Tài liệu " + label, Note: "tài liệu bảo mật, không đưa vào tập này", Level: level}, 0)
+		p.addEntry(generator.PackEntry{Title: "Tài liệu " + label, Note: "tài liệu bảo mật, không đưa vào tập này", Level: level}, 0)
 		return nil //nolint:nilerr // the rules forbid a copy, and the pack says so
 	}
 	section, strokes, err := p.copyDocument(ctx, item.ID, d.Title, version, rules, footer)
@@ -237,7 +237,7 @@ func (p *packWriter) joinGenerated(ctx context.Context, pdf []byte, part pdfjoin
 }
 
 // paperVotes lists the votes that have no result yet.
-func (j *Job) paperVotes(s meeting.State) (votes []report.PaperVote) {
+func (j *Job) paperVotes(s meeting.State) (votes []generator.PaperVote) {
 	for _, id := range s.Agenda {
 		if state := s.Items[id].State; !j.includesItem(s, id) || state == meeting.Withdrawn || state == meeting.Postponed {
 			continue
@@ -246,14 +246,14 @@ func (j *Job) paperVotes(s meeting.State) (votes []report.PaperVote) {
 		byRank := func(a, b meeting.Voting) int { return rank[a.Plan.Kind] - rank[b.Plan.Kind] }
 		for _, v := range slices.SortedStableFunc(slices.Values(s.Contents[id].Votes), byRank) {
 			if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed || v.State == meeting.AcceptingBallots {
-				votes = append(votes, report.PaperVote{ItemNumber: s.ItemNumber(id), Plan: v.Plan, Voters: len(s.CurrentVoterRoll(id, v.Plan).Voters)})
+				votes = append(votes, generator.PaperVote{ItemNumber: s.ItemNumber(id), Plan: v.Plan, Voters: len(s.CurrentVoterRoll(id, v.Plan).Voters)})
 			}
 		}
 	}
 	return votes
 }
 
-func (p *packWriter) addForms(ctx context.Context, s meeting.State, data report.MeetingData) error {
+func (p *packWriter) addForms(ctx context.Context, s meeting.State, data generator.MeetingData) error {
 	var pdf bytes.Buffer
 	if err := data.PaperForms(&pdf, p.paperVotes(s), p.Now); err != nil {
 		return err
@@ -261,12 +261,12 @@ func (p *packWriter) addForms(ctx context.Context, s meeting.State, data report.
 	section, err := p.joinGenerated(ctx, pdf.Bytes(), pdfjoin.Part{})
 	section.LabelPrefix = "Biểu mẫu: "
 	p.sections = append(p.sections, section)
-	p.addEntry(report.PackEntry{Title: "Biểu mẫu giấy", Note: "điểm danh, ghi kết quả, phiếu biểu quyết", IsItem: true}, section.FirstPage)
+	p.addEntry(generator.PackEntry{Title: "Biểu mẫu giấy", Note: "điểm danh, ghi kết quả, phiếu biểu quyết", IsItem: true}, section.FirstPage)
 	return err
 }
 
 // finish adds the cover and the agenda with its links, and ends the file.
-func (p *packWriter) finish(ctx context.Context, s meeting.State, data report.MeetingData) error {
+func (p *packWriter) finish(ctx context.Context, s meeting.State, data generator.MeetingData) error {
 	var pdf bytes.Buffer
 	places, err := data.PackCover(&pdf, p.entries, p.Person.Name, p.Now)
 	if err != nil {

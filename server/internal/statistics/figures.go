@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"phonghop/server/internal/docgen/record"
+	"phonghop/server/internal/official/record"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"

@@ -3,7 +3,7 @@ package statistics
 import (
 	"testing"
 
-	"phonghop/server/internal/docgen/record"
+	"phonghop/server/internal/official/record"
 )
 
 func TestIssuedMinutesMakeAnUnmarkedMemberAbsent(t *testing.T) { // [H41]

@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"log/slog"
 
-	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/official/record"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/meeting"
 )

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/server/internal/document/annotate"
+	"phonghop/server/internal/files/annotate"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/reanchor"

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/export"
+	"phonghop/server/internal/files/confidential"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"

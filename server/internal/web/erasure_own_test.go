@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/audit"
-	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"

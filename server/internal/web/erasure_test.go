@@ -14,7 +14,7 @@ import (
 
 	"phonghop/server/internal/app"
 	"phonghop/server/internal/auth/audit"
-	"phonghop/server/internal/erasure"
+	"phonghop/server/internal/files/erasure"
 	"phonghop/server/internal/ops/backup"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/server/internal/installers"
+	"phonghop/server/internal/web/installers"
 	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
 )

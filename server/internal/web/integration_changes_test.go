@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	api "phonghop/server/internal/integration"
+	api "phonghop/server/internal/web/integration"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 )

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/engine"
-	api "phonghop/server/internal/integration"
+	api "phonghop/server/internal/web/integration"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"

@@ -5,14 +5,14 @@ import (
 	"net/http"
 	"time"
 
-	"phonghop/server/internal/admission"
 	"phonghop/server/internal/export"
-	"phonghop/server/internal/integration"
 	"phonghop/server/internal/notify/mailqueue"
-	"phonghop/server/internal/openapi"
+	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/api"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/server/internal/web/integration"
+	"phonghop/server/internal/web/openapi"
 	"phonghop/server/internal/web/pages"
 	"phonghop/shared/protocol"
 )

@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"

@@ -14,8 +14,8 @@ import (
 	"slices"
 	"strings"
 
-	"phonghop/server/internal/document"
-	"phonghop/server/internal/document/pdf"
+	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/pdf"
 )
 
 // Tolerances and output settings.

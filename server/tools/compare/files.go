@@ -11,8 +11,8 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"phonghop/server/internal/document"
-	"phonghop/server/internal/document/textcheck"
+	"phonghop/server/internal/files/convert/textcheck"
+	"phonghop/server/internal/files/document"
 )
 
 // The kinds of difference, as the report names them.

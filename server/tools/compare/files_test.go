@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 )
 
 // summarize lists differences, and marks those with a reason.

@@ -22,7 +22,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/app/demodata"
-	"phonghop/server/internal/document/pdf"
+	"phonghop/server/internal/files/pdf"
 )
 
 func main() {

@@ -8,10 +8,10 @@ import (
 	"os"
 	"path/filepath"
 
-	"phonghop/server/internal/document"
-	"phonghop/server/internal/document/convert/office"
-	"phonghop/server/internal/document/pdf"
-	"phonghop/server/internal/document/sandbox"
+	"phonghop/server/internal/files/convert/office"
+	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/pdf"
+	"phonghop/server/internal/files/sandbox"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/store/sqlite"
 )

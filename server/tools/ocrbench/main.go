@@ -24,10 +24,10 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"phonghop/server/internal/document"
-	"phonghop/server/internal/document/ocr"
-	"phonghop/server/internal/document/pdf"
-	"phonghop/server/internal/document/sandbox"
+	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/ocr"
+	"phonghop/server/internal/files/pdf"
+	"phonghop/server/internal/files/sandbox"
 )
 
 // Targets.

@@ -22,10 +22,10 @@ import (
 	"golang.org/x/image/math/f64"
 
 	"phonghop/server/internal/app/demodata"
-	"phonghop/server/internal/document"
-	"phonghop/server/internal/document/ocr"
-	"phonghop/server/internal/document/pdf"
-	"phonghop/shared/typeset"
+	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/ocr"
+	"phonghop/server/internal/files/pdf"
+	"phonghop/server/typeset"
 )
 
 type scanSets struct{ real, text, tables, rotated []scan }

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="utf-8"?>
-<!-- The paths of server/internal/webclient/page/icon.svg, inside the 66 dp circle that every launcher shows. -->
+<!-- The paths of server/internal/web/webclient/page/icon.svg, inside the 66 dp circle that every launcher shows. -->
 <vector xmlns:android="http://schemas.android.com/apk/res/android"
 	android:width="108dp" android:height="108dp" android:viewportWidth="768" android:viewportHeight="768">
 	<group android:translateX="130" android:translateY="116">

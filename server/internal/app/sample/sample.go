@@ -12,8 +12,8 @@ import (
 
 	"phonghop/server/internal/app"
 	"phonghop/server/internal/app/demodata"
-	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/files/document"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"

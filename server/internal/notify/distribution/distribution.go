@@ -19,8 +19,8 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"

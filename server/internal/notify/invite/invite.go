@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/official/generator"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -21,7 +21,7 @@ import (
 type Invitation struct {
 	// Data is the content of the invitation. State is the meeting as a secretary sees it; it determines who is invited
 	// to which agenda items.
-	Data  report.MeetingData
+	Data  generator.MeetingData
 	State meeting.State
 	// Edits maps the ID of a passage in the invitation to the text that a user entered to replace that passage.
 	Edits    map[string]string
@@ -229,7 +229,7 @@ func guestItemLines(m meeting.State, recipient meeting.Participant) (out []strin
 }
 
 // formatDateTime formats a time with its weekday after the given prefix. It returns "" for the zero time.
-func formatDateTime(prefix string, s report.MeetingData, t time.Time) string {
+func formatDateTime(prefix string, s generator.MeetingData, t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}

@@ -10,9 +10,9 @@ import (
 
 	ics "github.com/arran4/golang-ical"
 
-	"phonghop/server/internal/docgen/record"
-	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/official/generator"
+	"phonghop/server/internal/official/record"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
@@ -46,7 +46,7 @@ func sampleMeeting() meeting.State {
 
 func newInvitation(m meeting.State, previous Revision) Invitation {
 	office := roster.State{Org: org.Apply(org.State{}, official.Office{Level: official.City, Place: "Hải Lam"}.Propose(org.State{}))}
-	return Invitation{Data: report.MeetingData{Room: "Phòng họp số 1", Office: office, Meeting: record.BuildPlannedMeeting(m), Zone: workday.VietnamTimeZone}, State: m, Meeting: "m",
+	return Invitation{Data: generator.MeetingData{Room: "Phòng họp số 1", Office: office, Meeting: record.BuildPlannedMeeting(m), Zone: workday.VietnamTimeZone}, State: m, Meeting: "m",
 		Previous: previous, Revision: previous.Next(m, false), At: time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)}
 }
 

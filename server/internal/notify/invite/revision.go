@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"phonghop/server/internal/docgen/record"
+	"phonghop/server/internal/official/record"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/store/sqlite"
 )
 

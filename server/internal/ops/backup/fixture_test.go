@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"

@@ -21,7 +21,7 @@ import (
 	"phonghop/server/internal/auth/apikey"
 	"phonghop/server/internal/auth/secretkey"
 	"phonghop/server/internal/ops/fileowner"
-	"phonghop/server/internal/restorestate"
+	"phonghop/server/internal/ops/restorestate"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
 	"phonghop/shared/atomicfile"

@@ -15,10 +15,10 @@ import (
 	"strings"
 	"testing"
 
+	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
 	"phonghop/server/internal/store/sqlite/sqlitetest"
-	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/shared/discovery"
 	"phonghop/test/prereq"
 )

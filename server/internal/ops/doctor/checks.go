@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/pki"
-	"phonghop/server/internal/document/convert/office"
+	"phonghop/server/internal/files/convert/office"
 	"phonghop/server/internal/ops/backup"
 	"phonghop/server/internal/roomclock"
 	"phonghop/server/internal/store/sqlite"

@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"phonghop/server/internal/document/convert/office"
-	"phonghop/server/internal/document/ocr"
+	"phonghop/server/internal/files/convert/office"
+	"phonghop/server/internal/files/ocr"
 	"phonghop/server/internal/ops/backup"
 	"phonghop/shared/protocol"
 )

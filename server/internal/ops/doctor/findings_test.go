@@ -22,8 +22,8 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/pki"
-	"phonghop/server/internal/document/convert/office"
-	"phonghop/server/internal/document/ocr"
+	"phonghop/server/internal/files/convert/office"
+	"phonghop/server/internal/files/ocr"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/ops/backup"
 	"phonghop/shared/protocol"

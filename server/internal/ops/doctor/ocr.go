@@ -1,6 +1,6 @@
 package doctor
 
-import "phonghop/server/internal/document/ocr"
+import "phonghop/server/internal/files/ocr"
 
 // checkOCR checks that text recognition is installed and sandboxed.
 func checkOCR(tools ocr.Capabilities) Finding {

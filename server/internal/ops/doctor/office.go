@@ -1,6 +1,6 @@
 package doctor
 
-import "phonghop/server/internal/document/convert/office"
+import "phonghop/server/internal/files/convert/office"
 
 // checkConverters checks that the converters for non-PDF files are installed and sandboxed.
 func checkConverters(tools office.Capabilities) Finding {

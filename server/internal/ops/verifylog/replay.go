@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/store/codec"
-	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/shared/ballot"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"

@@ -3,7 +3,7 @@ package blob_test
 import (
 	"testing"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/store/storetest"
 )

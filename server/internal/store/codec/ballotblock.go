@@ -8,7 +8,7 @@ import (
 	"slices"
 	"sort"
 
-	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/shared/domain/poll"
 )
 

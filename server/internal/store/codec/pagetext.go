@@ -9,7 +9,7 @@ import (
 	"math"
 	"sync"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 )
 
 // Page text is stored deflated: a format byte, a byte of page flags, then the lines, words and boxes, each list prefixed

@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"testing"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 )
 
 func samplePageText() document.Text {

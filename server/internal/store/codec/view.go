@@ -2,7 +2,7 @@ package codec
 
 import (
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/server/internal/engine/ballotbox"
 )
 
 // View is a read-only snapshot of a room's database, for integrity verification. It is valid only during the call that

@@ -9,10 +9,10 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"phonghop/server/internal/engine/ballotbox"
+	"phonghop/server/internal/engine/keyring"
 	"phonghop/server/internal/store/codec"
 	"phonghop/server/internal/store/sqlcommon"
-	"phonghop/server/internal/vote/ballotbox"
-	"phonghop/server/internal/vote/keyring"
 )
 
 // BallotStore implements ballotbox.Store for a room that can move between cluster nodes.

@@ -15,11 +15,11 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"phonghop/server/internal/engine/ballotbox"
+	"phonghop/server/internal/engine/keyring"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/postgres/pgtest"
 	"phonghop/server/internal/store/storetest"
-	"phonghop/server/internal/vote/ballotbox"
-	"phonghop/server/internal/vote/keyring"
 )
 
 const testVoteID = "m/i/v"

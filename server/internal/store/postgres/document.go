@@ -5,7 +5,7 @@ import (
 	"context"
 	"fmt"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/store/codec"
 	"phonghop/server/internal/store/sqlcommon"
 )

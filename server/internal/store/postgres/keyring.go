@@ -8,8 +8,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"phonghop/server/internal/engine/keyring"
 	"phonghop/server/internal/store/sqlcommon"
-	"phonghop/server/internal/vote/keyring"
 )
 
 // keyringChannel is the NOTIFY channel for key changes.

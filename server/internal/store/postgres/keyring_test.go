@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/server/internal/engine/ballotbox"
+	"phonghop/server/internal/engine/keyring"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/storetest"
-	"phonghop/server/internal/vote/ballotbox"
-	"phonghop/server/internal/vote/keyring"
 )
 
 // One host runs both the primary database and the node that serves the room. This host fails during a secret vote. The

@@ -7,7 +7,7 @@ import (
 	"net/url"
 	"testing"
 
-	"phonghop/server/internal/restorestate"
+	"phonghop/server/internal/ops/restorestate"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/postgres/pgtest"
 	"phonghop/shared/protocol"

@@ -7,7 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/shared/text"
 )

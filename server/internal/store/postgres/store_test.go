@@ -9,9 +9,9 @@ import (
 
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/engine/privatenotes"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/notify/mailqueue"
-	"phonghop/server/internal/privatenotes"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/postgres/pgtest"

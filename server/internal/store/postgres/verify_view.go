@@ -8,9 +8,9 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/store/codec"
 	"phonghop/server/internal/store/sqlcommon"
-	"phonghop/server/internal/vote/ballotbox"
 )
 
 // newSnapshotForVerification returns a codec.View that reads a room's data inside tx. name is the room's name in a

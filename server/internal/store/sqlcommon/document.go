@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/store/codec"
 )
 

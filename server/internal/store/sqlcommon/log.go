@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/restorestate"
+	"phonghop/server/internal/ops/restorestate"
 	"phonghop/server/internal/store/codec"
 	"phonghop/shared/protocol"
 )

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/engine/privatenotes"
 	"phonghop/shared/protocol"
 )
 

@@ -8,8 +8,8 @@ import (
 	"syscall"
 	"testing"
 
-	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/test/prereq"
 )

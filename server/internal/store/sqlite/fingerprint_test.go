@@ -8,7 +8,7 @@ import (
 	"runtime"
 	"testing"
 
-	"phonghop/server/internal/restorestate"
+	"phonghop/server/internal/ops/restorestate"
 	"phonghop/server/internal/store/sqlite"
 )
 

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/store/sqlite"
 )
 

@@ -3,7 +3,7 @@ package sqlite_test
 import (
 	"testing"
 
-	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/engine/privatenotes"
 	"phonghop/server/internal/store/storetest"
 )
 

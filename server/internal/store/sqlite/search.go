@@ -9,7 +9,7 @@ import (
 
 	"modernc.org/sqlite"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/shared/text"
 )

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/storetest"
 	"phonghop/shared/protocol"

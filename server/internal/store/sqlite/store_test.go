@@ -4,8 +4,8 @@ import (
 	"os"
 	"testing"
 
-	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/storetest"
 )

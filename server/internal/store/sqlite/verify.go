@@ -8,9 +8,9 @@ import (
 	"os"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/store/codec"
 	"phonghop/server/internal/store/sqlcommon"
-	"phonghop/server/internal/vote/ballotbox"
 )
 
 // VerifyChains verifies the hash chains of the event log and the audit log in the database at path. It can run while a

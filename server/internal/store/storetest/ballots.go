@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/server/internal/engine/ballotbox"
 )
 
 const testVoteID = "m/i/v"

@@ -15,7 +15,7 @@ import (
 	"testing"
 	"testing/iotest"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/store/blob"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 )
 
 // RunDocumentStoreTests tests an implementation of document.Store. The parameter setup is described at

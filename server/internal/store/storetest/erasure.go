@@ -5,10 +5,10 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/engine/privatenotes"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/notify/mailqueue"
-	"phonghop/server/internal/privatenotes"
 )
 
 func testLogFindsEntriesByText(t *testing.T, open func() engine.Log) {

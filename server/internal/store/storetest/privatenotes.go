@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/engine/privatenotes"
 )
 
 // RunNotesStoreTests tests an implementation of privatenotes.Store. The parameter setup is described at

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 	"phonghop/shared/text"
 )
 

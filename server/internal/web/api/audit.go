@@ -14,7 +14,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"phonghop/server/internal/auth/audit"
-	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/official/generator"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/workday"
@@ -73,7 +73,7 @@ func (h *AuditHandler) listRecords(r httpx.Request) error {
 	}
 	room := h.Registry.Roster().State()
 	if r.Query("format") == "csv" {
-		table := report.AuditLog{Room: room.Name, Made: h.Now(), Lines: records, Head: head, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
+		table := generator.AuditLog{Room: room.Name, Made: h.Now(), Lines: records, Head: head, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
 		return sendGenerated(r, "Nhật ký giám sát.csv", table.CSV)
 	}
 	page := protocol.AuditLog{Records: append([]protocol.AuditRecord{}, records...), Head: head, RetentionDays: int(room.Profile.Policy().AuditRetention / (24 * time.Hour))}

@@ -13,17 +13,17 @@ import (
 	"sync"
 	"time"
 
-	"phonghop/server/internal/admission"
 	"phonghop/server/internal/auth/audit"
-	"phonghop/server/internal/docgen/record"
-	"phonghop/server/internal/docgen/report"
-	"phonghop/server/internal/document"
-	"phonghop/server/internal/document/annotate"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/export"
-	"phonghop/server/internal/signing"
+	"phonghop/server/internal/files/annotate"
+	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/official/generator"
+	"phonghop/server/internal/official/record"
+	"phonghop/server/internal/official/signing"
 	"phonghop/server/internal/store/blob"
-	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -103,7 +103,7 @@ func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportReque
 	return &export.Job{ExportRequest: request, Person: caller.Person, Now: d.Now().In(workday.VietnamTimeZone).Truncate(time.Second), Program: h.ProgramVersion,
 		Registry: d.Registry, Documents: d.Documents, Confidential: d.Confidential, Device: caller.Session.Device, Notebooks: d.Notes, Ballots: h.Ballots, Worker: d.Annotator,
 		Approvals: h.Approvals,
-		Record: func(ctx context.Context) (report.MeetingData, error) {
+		Record: func(ctx context.Context) (generator.MeetingData, error) {
 			events, err := d.Registry.Events(ctx, request.Meeting)
 			return h.Reports.toMeetingReportData(record.Build(events)), err
 		},

@@ -14,10 +14,10 @@ import (
 
 	"phonghop/server/internal/auth/apikey"
 	"phonghop/server/internal/auth/audit"
-	"phonghop/server/internal/document"
-	"phonghop/server/internal/integration"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/notify/webhook"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/server/internal/web/integration"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )

@@ -6,12 +6,12 @@ import (
 	"net/http"
 	"slices"
 
-	"phonghop/server/internal/admission"
-	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/invite"
 	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/official/generator"
 	"phonghop/server/internal/store/kvstore"
+	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -274,7 +274,7 @@ func (h *ReportHandler) servePhoneList(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
-	return sendGenerated(r, "Danh bạ đại biểu.xlsx", (report.ContactList{Meeting: inv.State, Contacts: inv.contacts}).XLSX)
+	return sendGenerated(r, "Danh bạ đại biểu.xlsx", (generator.ContactList{Meeting: inv.State, Contacts: inv.contacts}).XLSX)
 }
 
 // serveMeetingCalendar sends the meeting as an iCalendar file to its participants. It records the download, so that the

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"phonghop/server/internal/admission"
-	"phonghop/server/internal/docgen/decree30"
-	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/official/decree30"
+	"phonghop/server/internal/official/generator"
+	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -23,7 +23,7 @@ import (
 // officialText is the current text of an official document, in the form in which it is approved.
 type officialText struct {
 	decree30.Document
-	data    report.MeetingData
+	data    generator.MeetingData
 	history official.Document
 	// source is the own or adopted text that takes the place of the Document's body, and adopted the version that was voted on.
 	// Each may be zero.

@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"sync"
 
-	"phonghop/server/internal/confidential"
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/confidential"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/protocol"
 	"phonghop/shared/textrun"

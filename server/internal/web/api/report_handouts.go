@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"net/url"
 
-	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/official/generator"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -47,7 +47,7 @@ func (h *ReportHandler) serveSeatCards(r httpx.Request) error {
 	if !httpx.HostPortPattern.MatchString(address) {
 		return httpx.NewBadRequestError("address")
 	}
-	printout := report.SeatCards{
+	printout := generator.SeatCards{
 		Room: h.Registry.Roster().State().Name, Title: state.Title, Place: state.Place, Address: address, Code: h.Code, Date: h.Now(),
 		Link: h.joinLink(address, url.Values{protocol.CheckInParam: {id}}),
 	}
@@ -56,7 +56,7 @@ func (h *ReportHandler) serveSeatCards(r httpx.Request) error {
 	}
 	for _, person := range state.PeopleInSeatOrder() {
 		p := state.People[person]
-		printout.People = append(printout.People, report.SeatCard{Seat: state.Seating.SeatOf(person), Name: p.Name, Position: p.FullPosition(),
+		printout.People = append(printout.People, generator.SeatCard{Seat: state.Seating.SeatOf(person), Name: p.Name, Position: p.FullPosition(),
 			Link: h.joinLink(address, url.Values{protocol.CheckInParam: {id}, protocol.PersonParam: {string(person)}})})
 	}
 	return h.sendLarge(r, "Mã QR báo có mặt.pdf", printout.PDF)
@@ -85,7 +85,7 @@ func (h *ReportHandler) servePINHandouts(r httpx.Request) error {
 		return httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeTooMany, "handouts")
 	}
 	room := h.Registry.Roster().State()
-	printout := report.PINSlips{
+	printout := generator.PINSlips{
 		Room: room.Name, Address: body.Address, Code: h.Code, Date: h.Now(),
 		Link: h.joinLink(body.Address, nil),
 	}
@@ -100,7 +100,7 @@ func (h *ReportHandler) servePINHandouts(r httpx.Request) error {
 		if len(slip.PIN) > protocol.MaxPINBytes {
 			return httpx.NewBadRequestError("pin")
 		}
-		printout.People = append(printout.People, report.PINSlip{Name: p.Name, Position: p.Position, Unit: p.Unit, PIN: slip.PIN})
+		printout.People = append(printout.People, generator.PINSlip{Name: p.Name, Position: p.Position, Unit: p.Unit, PIN: slip.PIN})
 	}
 	return h.sendLarge(r, "Phiếu mã PIN.pdf", printout.PDF)
 }
@@ -111,6 +111,6 @@ func (h *ReportHandler) serveJoinSheet(r httpx.Request) error {
 	if !httpx.HostPortPattern.MatchString(address) {
 		return httpx.NewBadRequestError("address")
 	}
-	sheet := report.PINSlips{Room: h.Registry.Roster().State().Name, Address: address, Code: h.Code, Date: h.Now(), Link: h.joinLink(address, nil)}
+	sheet := generator.PINSlips{Room: h.Registry.Roster().State().Name, Address: address, Code: h.Code, Date: h.Now(), Link: h.joinLink(address, nil)}
 	return sendGenerated(r, "Hướng dẫn kết nối.pdf", sheet.InstructionsPDF)
 }

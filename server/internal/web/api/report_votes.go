@@ -7,8 +7,8 @@ import (
 	"net/http"
 	"slices"
 
-	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/official/generator"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -57,7 +57,7 @@ func (h *ReportHandler) serveVoteReport(r httpx.Request) error {
 
 // voteDocuments returns the data for the documents of the vote that the URL path identifies, as far as the caller may
 // see it.
-func (h *ReportHandler) voteDocuments(r httpx.Request, view engine.VoteReport) (report.WrittenOpinionReport, error) {
+func (h *ReportHandler) voteDocuments(r httpx.Request, view engine.VoteReport) (generator.WrittenOpinionReport, error) {
 	data, err := h.loadMeetingReportData(r)
 	if view.Result == nil {
 		view.Result = &poll.Result{}
@@ -68,7 +68,7 @@ func (h *ReportHandler) voteDocuments(r httpx.Request, view engine.VoteReport) (
 }
 
 // voteFile describes the file of a vote's document. The time distinguishes the votes of one item.
-func voteFile(kind string, v report.Vote) protocol.ReportFile {
+func voteFile(kind string, v generator.Vote) protocol.ReportFile {
 	at := cmp.Or(v.Voting.Closed, v.Voting.Opened)
 	return protocol.ReportFile{Kind: kind, Part: "nội dung " + v.Number + at.In(v.Zone).Format(" 15h04"), Date: at}
 }
@@ -117,7 +117,7 @@ func (h *ReportHandler) serveOpinionPollReport(r httpx.Request) error {
 	} else {
 		err = sendGenerated(r, voteFile("Tổng hợp ý kiến", opinions.Vote).Name("pdf"), opinions.Summary)
 	}
-	if errors.Is(err, report.ErrNoResult) {
+	if errors.Is(err, generator.ErrNoResult) {
 		return httpx.ErrNotFound // nobody has answered in writing
 	}
 	return err

@@ -10,18 +10,18 @@ import (
 	"sync"
 	"time"
 
-	"phonghop/server/internal/admission"
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
-	"phonghop/server/internal/docgen/decree30"
-	"phonghop/server/internal/docgen/record"
-	"phonghop/server/internal/docgen/report"
-	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/notify/mailqueue"
-	"phonghop/server/internal/restorestate"
+	"phonghop/server/internal/official/decree30"
+	"phonghop/server/internal/official/generator"
+	"phonghop/server/internal/official/record"
+	"phonghop/server/internal/ops/restorestate"
 	"phonghop/server/internal/statistics"
 	"phonghop/server/internal/store/kvstore"
+	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -56,13 +56,13 @@ type ReportHandler struct {
 }
 
 // generators has the generated documents that a meeting has at most once, or once for each item.
-var generators = map[official.Kind]func(report.MeetingData) (decree30.Document, error){
-	official.Minutes:        report.MeetingData.Minutes,
-	official.Notice:         report.MeetingData.ConclusionNotice,
-	official.Invitation:     report.MeetingData.Invitation,
-	official.AttendanceList: report.MeetingData.AttendanceList,
-	official.OpinionRequest: report.MeetingData.OpinionRequest,
-	official.OpinionSummary: report.MeetingData.OpinionSummary,
+var generators = map[official.Kind]func(generator.MeetingData) (decree30.Document, error){
+	official.Minutes:        generator.MeetingData.Minutes,
+	official.Notice:         generator.MeetingData.ConclusionNotice,
+	official.Invitation:     generator.MeetingData.Invitation,
+	official.AttendanceList: generator.MeetingData.AttendanceList,
+	official.OpinionRequest: generator.MeetingData.OpinionRequest,
+	official.OpinionSummary: generator.MeetingData.OpinionSummary,
 }
 
 // Register initializes h and adds its routes.
@@ -99,7 +99,7 @@ func (h *ReportHandler) loadMeetingForSecretaryOrChair(r httpx.Request) (meeting
 // requestedReport is a generated document before manual edits, with the parameters it was requested with.
 type requestedReport struct {
 	decree30.Document
-	data         report.MeetingData
+	data         generator.MeetingData
 	meetingState meeting.State
 	ref          meeting.OfficialRef
 }
@@ -152,7 +152,7 @@ func (h *ReportHandler) loadReport(r httpx.Request, ref meeting.OfficialRef) (ou
 			return out, err
 		}
 	}
-	if out.Document, err = out.generate(); errors.Is(err, report.ErrNotHeld) {
+	if out.Document, err = out.generate(); errors.Is(err, generator.ErrNotHeld) {
 		err = httpx.NewError(http.StatusConflict, string(meeting.BadState), string(state.Phase))
 	}
 	return out, err
@@ -343,21 +343,21 @@ func (h *ReportHandler) meetingStateFromMainStream(r httpx.Request, id string) (
 
 // loadMeetingReportData builds the input for a meeting's generated documents from the meeting's whole event log. The
 // result includes data that some users may not see, so the calling code must check permissions first.
-func (h *ReportHandler) loadMeetingReportData(r httpx.Request) (report.MeetingData, error) {
+func (h *ReportHandler) loadMeetingReportData(r httpx.Request) (generator.MeetingData, error) {
 	events, err := h.Registry.Events(r.Context(), r.PathValue("meeting"))
 	return h.toMeetingReportData(record.Build(events)), err
 }
 
 // toMeetingReportData combines the record of a meeting with the room's settings.
-func (h *ReportHandler) toMeetingReportData(m record.Meeting) report.MeetingData {
+func (h *ReportHandler) toMeetingReportData(m record.Meeting) generator.MeetingData {
 	room := h.Registry.Roster().State()
-	return report.MeetingData{Room: room.Name, Office: room, Meeting: m, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
+	return generator.MeetingData{Room: room.Name, Office: room, Meeting: m, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
 }
 
 var invitationRef = meeting.OfficialRef{Type: official.Invitation}
 
 // invitationData returns the input for the invitation, which needs no event log.
-func (h *ReportHandler) invitationData(state meeting.State) report.MeetingData {
+func (h *ReportHandler) invitationData(state meeting.State) generator.MeetingData {
 	data := h.toMeetingReportData(record.BuildPlannedMeeting(state))
 	data.Issuing = h.issuingOf(state, invitationRef)
 	return data
@@ -370,7 +370,7 @@ func (h *ReportHandler) serveTaskList(r httpx.Request) error {
 		return err
 	}
 	state := h.Registry.Roster().State()
-	list := report.TaskList{Office: h.toMeetingReportData(record.Meeting{}), All: tasks, DaysOff: state.DaysOff, Now: h.Now()}
+	list := generator.TaskList{Office: h.toMeetingReportData(record.Meeting{}), All: tasks, DaysOff: state.DaysOff, Now: h.Now()}
 	if parseTaskQuery(r).ForPublicReview {
 		if list.Reports, err = h.Registry.Tasks().LatestReports(r.Context(), tasks); err != nil {
 			return err

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"time"
 
-	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"

@@ -9,7 +9,7 @@ import (
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/apikey"
 	"phonghop/server/internal/auth/deviceapproval"
-	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/official/generator"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -206,7 +206,7 @@ func (h *SecurityHandler) listAccounts(r httpx.Request) error {
 		return nil
 	}
 	translate := h.Translator.FormatVietnamese
-	return sendGenerated(r, translate("account_list.file"), func(w io.Writer) error { return report.WriteAccountList(w, list, translate) })
+	return sendGenerated(r, translate("account_list.file"), func(w io.Writer) error { return generator.WriteAccountList(w, list, translate) })
 }
 
 // serviceAccountEntry describes a service account by the dates of its keys.

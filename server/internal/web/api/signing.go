@@ -17,9 +17,9 @@ import (
 	"sync"
 	"time"
 
-	"phonghop/server/internal/document/signature"
-	"phonghop/server/internal/document/trust"
-	"phonghop/server/internal/signing"
+	"phonghop/server/internal/files/signature"
+	"phonghop/server/internal/files/signature/trust"
+	"phonghop/server/internal/official/signing"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"

@@ -1,8 +1,8 @@
 package api
 
 import (
-	"phonghop/server/internal/docgen/record"
-	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/official/generator"
+	"phonghop/server/internal/official/record"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
@@ -53,9 +53,9 @@ func (h *StatisticsHandler) serveReport(r httpx.Request) error {
 	return h.Reports.sendLarge(r, query.FileName(format), write)
 }
 
-func (h *ReportHandler) buildStatistics(r httpx.Request, query protocol.StatisticsQuery, office report.MeetingData) (report.Statistics, error) {
+func (h *ReportHandler) buildStatistics(r httpx.Request, query protocol.StatisticsQuery, office generator.MeetingData) (generator.Statistics, error) {
 	figures, err := h.Statistics.Compute(r.Context(), r.Caller.ID(), query)
 	structure := office.Office.Org
-	return report.Statistics{Statistics: figures, Office: office, Requester: r.Caller.Person.Honorific.Before(r.Caller.Person.Name),
+	return generator.Statistics{Statistics: figures, Office: office, Requester: r.Caller.Person.Honorific.Before(r.Caller.Person.Name),
 		BodyName: structure.Bodies[query.Body].Name, UnitName: structure.Units[query.Unit].Name}, err
 }

@@ -11,7 +11,7 @@ import (
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/invite"
-	"phonghop/server/internal/restorestate"
+	"phonghop/server/internal/ops/restorestate"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/roster"

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"io"
 
-	"phonghop/server/internal/document"
-	"phonghop/server/internal/document/trust"
-	"phonghop/server/internal/document/tsa"
+	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/signature/trust"
+	"phonghop/server/internal/files/signature/tsa"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/roster"

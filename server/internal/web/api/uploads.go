@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"phonghop/server/internal/auth/audit"
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/letterhead"
 	"phonghop/shared/protocol"

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/ballot"
 	"phonghop/shared/domain/meeting"

@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/audit"
-	"phonghop/server/internal/installers"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/server/internal/web/installers"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/workday"
 )

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"phonghop/server/internal/auth/account"
-	"phonghop/server/internal/confidential"
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/confidential"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/datefmt"

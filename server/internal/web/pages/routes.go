@@ -9,11 +9,11 @@ import (
 
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/identity"
-	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/installers"
+	"phonghop/server/internal/files/confidential"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/server/internal/web/installers"
 )
 
 // Handler serves the pages of one room. Its fields are described in web.Config. It is safe for concurrent use.

@@ -16,7 +16,7 @@ import (
 
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/engine/privatenotes"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/protocol"
 )

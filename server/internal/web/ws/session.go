@@ -7,9 +7,9 @@ import (
 
 	"golang.org/x/time/rate"
 
-	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/engine/privatenotes"
+	"phonghop/server/internal/files/document"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"

@@ -11,9 +11,9 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/server/typeset"
 	"phonghop/shared/discovery"
 	"phonghop/shared/domain/workday"
-	"phonghop/shared/typeset"
 )
 
 // ConfirmationCodeLength is the number of characters, from the end of the key, that the administrator types to confirm

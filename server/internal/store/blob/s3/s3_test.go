@@ -14,7 +14,7 @@ import (
 
 	"github.com/minio/minio-go/v7"
 
-	"phonghop/server/internal/document"
+	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/store/blob/s3/s3test"
 	"phonghop/server/internal/store/storetest"

@@ -23,8 +23,8 @@ import (
 	sqlite3 "modernc.org/sqlite/lib"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/ops/fileowner"
-	"phonghop/server/internal/vote/ballotbox"
 )
 
 // FileName is the name of the database file in the data directory.

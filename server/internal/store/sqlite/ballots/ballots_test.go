@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"testing"
 
+	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/store/sqlite/ballots"
 	"phonghop/server/internal/store/storetest"
-	"phonghop/server/internal/vote/ballotbox"
 )
 
 const testVoteID = "m/i/v"

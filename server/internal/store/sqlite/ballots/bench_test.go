@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/store/storetest"
-	"phonghop/server/internal/vote/ballotbox"
 )
 
 // newUnindexedTableInserter returns a function that inserts n ballot-sized rows into an unindexed table in one

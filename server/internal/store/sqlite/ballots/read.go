@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/server/internal/engine/ballotbox"
 )
 
 // ReadBallotsOfClosedVote returns the ballots of a closed vote from a data folder. It can run while a server uses the

@@ -6,8 +6,8 @@ import (
 	"encoding/binary"
 	"slices"
 
+	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/store/codec"
-	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/shared/domain/poll"
 )
 

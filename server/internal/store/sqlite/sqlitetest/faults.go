@@ -7,7 +7,7 @@ import (
 
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/engine/privatenotes"
 	"phonghop/shared/domain/roster"
 )
 

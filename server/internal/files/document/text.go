@@ -1,0 +1,136 @@
+package document
+
+import (
+	"context"
+	"math"
+	"time"
+
+	"phonghop/server/internal/files/outline"
+	"phonghop/server/internal/files/versiondiff"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+const (
+	maxCachedOutlines    = 500
+	maxCachedComparisons = 30
+	// maxAnalyzedBytes bounds the text of a document that is held for an outline or a comparison: about 1,000 full pages.
+	// Each word counts wordOverheadBytes besides its letters.
+	maxAnalyzedBytes  = 24 << 20
+	wordOverheadBytes = 48
+	// outlineTimeout is how long the search for headings may delay the opening of a document.
+	outlineTimeout = 3 * time.Second
+)
+
+// Outline is the table of contents of a document.
+type Outline struct {
+	Entries       []protocol.OutlineEntry
+	IsProvisional bool // some text has not been read yet
+}
+
+// Outline returns the file's own outline, or the headings in its text if those are far more: a Word file often has a
+// heading style on one or two arbitrary paragraphs. It does not wait for text extraction. The caller must not modify the entries.
+func (s *Service) Outline(ctx context.Context, record Record) (out Outline) {
+	const minDeliberateEntries = 10
+	for _, e := range record.Info.Outline {
+		out.Entries = append(out.Entries, protocol.OutlineEntry(e))
+	}
+	if len(out.Entries) >= minDeliberateEntries {
+		return out
+	}
+	found := s.outlineFromText(ctx, record.Hash)
+	if len(found.Entries) <= 3*len(out.Entries) {
+		found.Entries = out.Entries
+	}
+	return found
+}
+
+func (s *Service) outlineFromText(ctx context.Context, hash string) Outline {
+	if s.prefetcher.isExtracting(hash) {
+		return Outline{IsProvisional: true}
+	}
+	ctx, cancel := context.WithTimeout(ctx, outlineTimeout)
+	defer cancel()
+	out, err := s.outlines.load(ctx, hash, hash, func() (Outline, bool, error) {
+		pages, isProvisional, err := s.loadPageTexts(ctx, hash)
+		found, headings := Outline{IsProvisional: isProvisional}, outline.Find(pages)
+		for _, h := range headings[:min(len(headings), MaxOutlineEntries)] {
+			h.Title = CleanTitle(h.Title)
+			found.Entries = append(found.Entries, h.OutlineEntry)
+		}
+		return found, isProvisional, err
+	})
+	if err != nil { // the document can be read without an outline, and the client asks again
+		return Outline{IsProvisional: true}
+	}
+	return out
+}
+
+// Changes compares the words of two documents. It extracts missing text first, and returns a *Refusal if either
+// document does not exist. The caller must not modify the result.
+func (s *Service) Changes(ctx context.Context, oldHash, newHash string) (protocol.Changes, error) {
+	return s.comparisons.load(ctx, oldHash, newHash, func() (out protocol.Changes, _ bool, _ error) {
+		older, isOldProvisional, err := s.loadPageTexts(ctx, oldHash)
+		if err != nil {
+			return out, false, err
+		}
+		newer, isNewProvisional, err := s.loadPageTexts(ctx, newHash)
+		if err != nil {
+			return out, false, err
+		}
+		out = versiondiff.Compare(older, newer)
+		out.Provisional = isOldProvisional || isNewProvisional
+		return out, out.Provisional, nil
+	})
+}
+
+// loadPageTexts returns all pages of a document. Those beyond maxAnalyzedBytes have no text.
+func (s *Service) loadPageTexts(ctx context.Context, hash string) (pages []outline.Page, isProvisional bool, err error) {
+	record, err := s.loadRecord(ctx, hash)
+	if err != nil {
+		return nil, false, err
+	}
+	wasRecognizing, used := s.IsRecognizing(hash), 0
+	for i, size := range record.Info.PageSizes {
+		t := Text{Truncated: true}
+		if used < maxAnalyzedBytes {
+			if t, err = s.getOrExtractText(ctx, hash, i+1, true); err != nil {
+				return nil, false, err
+			}
+		}
+		for _, w := range t.WordTexts() {
+			used += len(w) + wordOverheadBytes
+		}
+		t.Links, t.Comments = nil, nil
+		isProvisional = isProvisional || t.Scan == ScanPending && (wasRecognizing || s.IsRecognizing(hash))
+		pages = append(pages, outline.Page{PageText: t.PageText(i + 1), Width: float64(size.W), Height: float64(size.H), IsIncomplete: t.Truncated})
+	}
+	return pages, isProvisional, nil
+}
+
+// PageText returns the text of a page (1-based) in the form of the protocol.
+func (t Text) PageText(page int) protocol.PageText {
+	out := protocol.PageText{Page: page, Lines: make([]protocol.TextLine, 0, len(t.Lines)),
+		Pending: t.Scan == ScanPending, Recognized: t.IsRecognized(), Unreadable: t.Scan == ScanUnreadable,
+		Comments: ToProtocolComments(t.Comments)}
+	for _, line := range t.Lines {
+		words := make([]protocol.TextWord, 0, len(line.Words))
+		for _, word := range line.Words {
+			if !line.LegacyEncoded {
+				word.Text = text.RepairLetters(word.Text)
+			}
+			words = append(words, protocol.TextWord{Text: word.Text, Box: word.Box.edges()})
+		}
+		out.Lines = append(out.Lines, protocol.TextLine{Words: words, Bold: line.Bold, CustomEncoding: line.LegacyEncoded})
+	}
+	for _, l := range t.Links {
+		out.Links = append(out.Links, protocol.PageLink{Page: l.Page, URI: l.URI, Box: l.Box.edges()})
+	}
+	return out
+}
+
+// edges returns left, top, right and bottom, rounded to a hundredth of a point.
+func (b Box) edges() [4]float64 {
+	round := func(v float32) float64 { return math.Round(float64(v)*100) / 100 }
+	return [4]float64{round(b.X), round(b.Y), round(b.X + b.W), round(b.Y + b.H)}
+}

@@ -1,0 +1,425 @@
+// Package erasure removes data from a room for good: files that a room secretary or their uploader asks to erase, uploads that nothing
+// refers to, and the personal data of former staff. Service is the main type.
+//
+// An erasure takes effect with one event in the roster's stream, which also reaches every device. All later steps are
+// idempotent and are repeated after a restart, so a crash cannot leave a file half erased. Meetings keep their events,
+// and with them the file's name and hash.
+package erasure
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"log/slog"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/engine/privatenotes"
+	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/ops/backup"
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// Config holds the dependencies of a Service. All fields are required.
+type Config struct {
+	Registry  *engine.Registry
+	Documents *document.Service
+	KV        kvstore.Store
+	Notes     privatenotes.Store
+	Mail      mailqueue.Store
+	AuditLog  *audit.Log
+	Now       func() time.Time
+	Log       *slog.Logger
+}
+
+// Service handles requests for erasure, and deletes data in Run. It is safe for concurrent use.
+type Service struct {
+	// ListBackups is backup.Scheduler.ListContents, or nil if the server makes no backups. Set it before the first use.
+	ListBackups func(hashes []string) ([]backup.Contents, error)
+
+	config Config
+	wake   chan chan struct{} // Run closes the received channel after its next round
+
+	requestMu sync.Mutex // held while a request is created, approved or withdrawn
+
+	workMu       sync.Mutex      // held by Finish and Collect
+	purgedHashes map[string]bool // since the start
+	lastScrubAt  time.Time
+}
+
+// New creates a Service. From then on, the document service refuses the files that were erased earlier.
+func New(config Config) *Service {
+	s := &Service{config: config, wake: make(chan chan struct{}), purgedHashes: map[string]bool{}}
+	config.Documents.MarkErased(slices.Collect(maps.Keys(s.room().ErasedFiles))...)
+	config.Documents.OnErasedUpload(s.admitUpload)
+	return s
+}
+
+func (s *Service) room() roster.State { return s.config.Registry.Roster().State() }
+
+// These are the actions that this package writes to the audit log.
+const (
+	actionRequested     = "erasure_requested"
+	actionWithdrawn     = "erasure_withdrawn"
+	actionErased        = "erased"
+	actionUploadAllowed = "erased_upload_allowed"
+	actionCollected     = "upload_deleted"
+	actionPersonalData  = "personal_data_deleted"
+)
+
+const requestKeyPrefix = "erasure/"
+
+// maxWaitingRequests limits the requests that wait for a second person.
+const maxWaitingRequests = 200
+
+// maxOwnErasures limits the erasures that a person who is no room secretary has asked for within a day, or that still wait.
+const maxOwnErasures = 10
+
+// request is the stored form of an erasure. Its State and Backups are not stored.
+type request struct {
+	protocol.Erasure
+	Original    string    `json:"original,omitempty"`
+	FirstUsedAt time.Time `json:"first_used_at"`
+	ErasedAt    time.Time `json:"erased_at,omitzero"`
+	// NeedsSecondCheck is true until checkAgain has passed. Nothing is deleted before that.
+	NeedsSecondCheck bool `json:"needs_second_check,omitempty"`
+	// IsOwnFile is true if the requester is no room secretary, and erases their own upload.
+	IsOwnFile       bool      `json:"is_own_file,omitempty"`
+	UploadAllowedAt time.Time `json:"upload_allowed_at,omitzero"`
+	// Viewers are the room secretaries who may see the file's name. The requester sees it too.
+	Viewers []roster.PersonID `json:"viewers"`
+}
+
+func refuse(code, what string) error { return &roster.Refusal{Code: code, What: what} }
+
+// Request asks to erase a file. It takes effect at once, unless the security profile requires a second person. The
+// caller must be a room secretary who manages a use of the file, or its only user. Refusals are of type *roster.Refusal.
+func (s *Service) Request(ctx context.Context, by roster.Person, hash string, body protocol.EraseFileRequest) error {
+	reason, ok := text.CleanLine(body.Reason, 1, protocol.ErasureReasonLength)
+	if !ok {
+		return refuse(protocol.CodeInvalid, "reason")
+	}
+	if s.room().ErasedFiles[hash] {
+		return s.answerRepeat(ctx, by, hash) // the server may no longer know the file's uploaders
+	}
+	if isUploader, err := s.config.Documents.UploadedBy(ctx, hash, string(by.ID)); err != nil || !isUploader && !by.IsSecretary() {
+		return cmp.Or(err, refuse(protocol.CodeNotFound, "hash")) // before the costly checks
+	}
+	s.requestMu.Lock()
+	defer s.requestMu.Unlock()
+	if s.room().ErasedFiles[hash] {
+		return s.answerRepeat(ctx, by, hash)
+	}
+	r, err := s.newRequest(ctx, by, hash, max(body.Places, 1))
+	if err == nil {
+		err = s.checkLimits(ctx, r)
+	}
+	if err != nil {
+		return err
+	}
+	r.Reason = reason
+	if !s.room().Profile.Policy().SecondPersonForErasing {
+		return s.erase(ctx, by, r)
+	}
+	if err := s.save(ctx, r); err != nil {
+		return err
+	}
+	return s.record(ctx, actionRequested, by, r)
+}
+
+// answerRepeat answers a request or an approval that comes after the erasure's event. It succeeds only if the erasure is final.
+func (s *Service) answerRepeat(ctx context.Context, by roster.Person, hash string) error {
+	s.workMu.Lock()
+	defer s.workMu.Unlock()
+	r, err := s.requestOf(ctx, by, hash)
+	if err != nil || !r.NeedsSecondCheck {
+		return err
+	}
+	return s.checkAgain(context.WithoutCancel(ctx), r)
+}
+
+// checkLimits bounds the waiting requests, and keeps uploaders from using up the room's list of erased files.
+func (s *Service) checkLimits(ctx context.Context, r request) error {
+	all, err := s.loadRequests(ctx)
+	waiting, own := 0, 0
+	for _, o := range all {
+		waits := o.State == protocol.ErasureWaiting && o.Hash != r.Hash
+		if waits {
+			waiting++
+		}
+		if o.RequestedBy == r.RequestedBy && (waits || r.RequestedAt.Sub(o.ErasedAt) < 24*time.Hour) {
+			if own++; o.Hash == r.Hash { // its record would be replaced, and so never count twice
+				own = maxOwnErasures
+			}
+		}
+	}
+	isFullForUploaders := waiting >= maxWaitingRequests/2 || len(s.room().ErasedFiles) >= roster.MaxErasedFiles/2
+	switch {
+	case r.IsOwnFile && own >= maxOwnErasures:
+		return refuse(protocol.CodeErasureLimit, "erasures")
+	case r.IsOwnFile && isFullForUploaders, waiting >= maxWaitingRequests && s.room().Profile.Policy().SecondPersonForErasing:
+		return refuse(protocol.CodeTooMany, "erasures")
+	}
+	return err
+}
+
+// newRequest checks that a person may erase a file that is used in at most the confirmed number of places.
+func (s *Service) newRequest(ctx context.Context, by roster.Person, hash string, confirmedPlaces int) (r request, err error) {
+	usesByHash, err := s.usesByHash(ctx)
+	if err != nil {
+		return r, err
+	}
+	uses := usesByHash[hash]
+	file, ok, err := s.describe(ctx, by, uses)
+	if err != nil || !ok {
+		return r, cmp.Or(err, refuse(protocol.CodeNotFound, "hash"))
+	}
+	if isProtected, err := s.config.Registry.IsProtected(ctx, uses); err != nil || isProtected {
+		return r, cmp.Or(err, refuse(protocol.CodeOfficialRecord, "hash"))
+	}
+	if file.Places > confirmedPlaces {
+		return r, refuse(protocol.CodeUsedElsewhere, "places")
+	}
+	r = request{Erasure: protocol.Erasure{Hash: hash, Name: file.Name, Places: file.Places, RequestedBy: string(by.ID), RequestedAt: s.config.Now().UTC()}, FirstUsedAt: uses[0].At}
+	r.IsOwnFile = !by.IsSecretary()
+	for _, p := range s.room().People {
+		if !p.IsSecretary() {
+			continue
+		}
+		if _, ok, err := s.describe(ctx, p, uses); err != nil {
+			return r, err
+		} else if ok {
+			r.Viewers = append(r.Viewers, p.ID)
+		}
+	}
+	r.Original, err = s.erasableOriginal(ctx, hash, usesByHash)
+	return r, err
+}
+
+func mayReview(p roster.Person) bool { return p.IsSecretary() || p.IsAdmin() }
+
+// Approve carries out another person's request, if that person could still make it. The caller must be a room secretary
+// or an administrator.
+func (s *Service) Approve(ctx context.Context, by roster.Person, hash string) error {
+	s.requestMu.Lock()
+	defer s.requestMu.Unlock()
+	r, err := s.requestOf(ctx, by, hash)
+	switch {
+	case !mayReview(by):
+		return refuse(protocol.CodeNotAllowed, "")
+	case err != nil:
+		return err
+	case r.State != protocol.ErasureWaiting:
+		return s.answerRepeat(ctx, by, hash)
+	case r.RequestedBy == string(by.ID):
+		return refuse(protocol.CodeSecondPerson, "")
+	}
+	current, err := s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], hash, r.Places)
+	if err != nil {
+		return err
+	}
+	r.ApprovedBy, r.Original = string(by.ID), current.Original
+	return s.erase(ctx, by, r)
+}
+
+// Withdraw deletes a request that waits for approval. The caller must be its requester, a room secretary or an administrator.
+func (s *Service) Withdraw(ctx context.Context, by roster.Person, hash string) error {
+	s.requestMu.Lock()
+	defer s.requestMu.Unlock()
+	r, err := s.requestOf(ctx, by, hash)
+	switch {
+	case err != nil:
+		return err
+	case r.State != protocol.ErasureWaiting:
+		return refuse(string(meeting.BadState), "erasure")
+	}
+	if err := s.config.KV.Delete(ctx, requestKeyPrefix+hash); err != nil {
+		return err
+	}
+	return s.record(ctx, actionWithdrawn, by, r)
+}
+
+func (r request) isVisibleTo(p roster.Person) bool {
+	return mayReview(p) || r.RequestedBy == string(p.ID)
+}
+
+// requestOf returns the request for a file, if the person may see it.
+func (s *Service) requestOf(ctx context.Context, by roster.Person, hash string) (request, error) {
+	r, ok, err := s.load(ctx, requestKeyPrefix+hash)
+	if err == nil && (!ok || !r.isVisibleTo(by)) {
+		err = refuse(protocol.CodeNotFound, "hash")
+	}
+	return r, err
+}
+
+func (s *Service) erase(ctx context.Context, by roster.Person, r request) error {
+	ctx = context.WithoutCancel(ctx)
+	if err := s.commit(ctx, by, r); err != nil {
+		return err
+	}
+	s.waitBrieflyForRun(ctx)
+	return nil
+}
+
+// commit sends the erasure's event. The request is saved first, so that every erased file has one.
+func (s *Service) commit(ctx context.Context, by roster.Person, r request) error {
+	s.workMu.Lock()
+	defer s.workMu.Unlock()
+	r.ErasedAt, r.NeedsSecondCheck = s.config.Now().UTC(), true
+	if err := s.save(ctx, r); err != nil {
+		return err
+	}
+	event := roster.EraseFile{Hash: r.Hash, Original: r.Original, RequestedBy: roster.PersonID(r.RequestedBy)}
+	if err := s.config.Registry.Roster().Do(ctx, roster.Actor{Person: by.ID, IsOwner: true}, event); err != nil {
+		return err
+	}
+	s.config.Documents.MarkErased(r.Hash, cmp.Or(r.Original, r.Hash))
+	return s.checkAgain(ctx, r)
+}
+
+// checkAgain completes an erasure after its event, or takes it back: the file may have been accepted or voted on since the request
+// was checked. Later commands cannot add the file anywhere, or put it to a vote. The caller holds workMu.
+func (s *Service) checkAgain(ctx context.Context, r request) error {
+	if err := s.config.Registry.WaitForCommits(ctx); err != nil {
+		return err
+	}
+	current, err := s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], r.Hash, r.Places)
+	if err == nil && r.Original != "" && (current.Original == "" || !s.room().ErasedFiles[r.Original]) {
+		err = refuse(protocol.CodeUsedElsewhere, "places") // another conversion has come into use, or takeBack was interrupted
+	}
+	by := roster.Person{ID: roster.PersonID(cmp.Or(r.ApprovedBy, r.RequestedBy))}
+	if _, isRefused := errors.AsType[*roster.Refusal](err); isRefused {
+		return cmp.Or(s.takeBack(ctx, by, r), err)
+	} else if err != nil {
+		return err
+	}
+	r.NeedsSecondCheck = false
+	return errors.Join(s.record(ctx, actionErased, by, r), s.save(ctx, r))
+}
+
+// takeBack ends an erasure that has deleted nothing yet. The PDF comes last, so that an interrupted call is repeated.
+func (s *Service) takeBack(ctx context.Context, by roster.Person, r request) error {
+	for _, hash := range []string{r.Original, r.Hash} {
+		if err := s.config.Registry.Roster().Do(ctx, roster.Actor{Person: by.ID, IsOwner: true}, roster.RestoreFile{Hash: hash}); err != nil {
+			return err
+		}
+		s.config.Documents.UnmarkErased(hash)
+	}
+	return s.config.KV.Delete(ctx, requestKeyPrefix+r.Hash)
+}
+
+func (s *Service) record(ctx context.Context, action string, by roster.Person, r request) error {
+	return s.config.AuditLog.Record(ctx, audit.Entry{Action: action, Category: protocol.AuditDocuments, Account: string(by.ID), Object: r.Hash, Title: r.Name, Detail: r.Reason})
+}
+
+var rankByState = map[protocol.ErasureState]int{protocol.ErasureErased: 1, protocol.ErasureRestored: 1}
+
+// List returns all erasures to a room secretary or an administrator, and to anybody else their own, without the backups.
+func (s *Service) List(ctx context.Context, viewer roster.Person) (out protocol.Erasures, err error) {
+	all, err := s.loadRequests(ctx)
+	if err != nil {
+		return out, err
+	}
+	all = slices.DeleteFunc(all, func(r request) bool { return !r.isVisibleTo(viewer) })
+	slices.SortFunc(all, func(a, b request) int {
+		return cmp.Or(rankByState[a.State]-rankByState[b.State], b.RequestedAt.Compare(a.RequestedAt))
+	})
+	if firstDone := slices.IndexFunc(all, func(r request) bool { return rankByState[r.State] > 0 }); firstDone >= 0 {
+		all = all[:min(len(all), firstDone+protocol.ErasureListLength)]
+	}
+	var backups []backup.Contents
+	if mayReview(viewer) {
+		backups, out.BackupsListed = s.backupsOf(all)
+	}
+	out.Erasures = []protocol.Erasure{}
+	for _, r := range all {
+		if !slices.Contains(r.Viewers, viewer.ID) && r.RequestedBy != string(viewer.ID) {
+			r.Name = ""
+		}
+		if s.isErased(r) {
+			r.UploadAllowed = r.isUploadAllowed(s.config.Now())
+			r.MayAllowUpload = !r.UploadAllowed && r.mayAllowUpload(viewer)
+		}
+		for _, b := range backups {
+			if r.isIn(b) {
+				r.Backups = append(r.Backups, protocol.Backup{Name: b.Name, Created: b.Created})
+			}
+		}
+		out.Erasures = append(out.Erasures, r.Erasure)
+	}
+	return out, nil
+}
+
+// isIn reports whether a backup holds the file or its text. The text is in the database, which is encrypted in a
+// backup, so the times decide that.
+func (r request) isIn(b backup.Contents) bool {
+	return b.Has[r.Hash] || b.Has[r.Original] || !b.Created.Before(r.FirstUsedAt) && (r.FinishedAt.IsZero() || b.Created.Before(r.FinishedAt))
+}
+
+func (s *Service) backupsOf(requests []request) (backups []backup.Contents, ok bool) {
+	if s.ListBackups == nil || len(requests) == 0 {
+		return nil, s.ListBackups != nil
+	}
+	var hashes []string
+	for _, r := range requests {
+		hashes = append(hashes, r.Hash, cmp.Or(r.Original, r.Hash))
+	}
+	backups, err := s.ListBackups(hashes)
+	if err != nil {
+		s.config.Log.Warn("cannot list the backups that hold erased files", "err", err)
+	}
+	return backups, err == nil
+}
+
+func (s *Service) save(ctx context.Context, r request) error {
+	data, err := json.Marshal(r)
+	if err != nil {
+		return err
+	}
+	return s.config.KV.Put(ctx, kvstore.File{Name: requestKeyPrefix + r.Hash, By: r.RequestedBy, At: r.RequestedAt, Data: data})
+}
+
+func (s *Service) load(ctx context.Context, key string) (r request, ok bool, err error) {
+	f, ok, err := s.config.KV.Open(ctx, key)
+	if err != nil || !ok {
+		return r, false, err
+	}
+	if err := json.Unmarshal(f.Data, &r); err != nil {
+		return r, false, err
+	}
+	switch erased := s.room().ErasedFiles; {
+	case !r.UploadAllowedAt.IsZero() && (!erased[r.Hash] || r.Original != "" && !erased[r.Original]):
+		r.State = protocol.ErasureRestored
+	case !erased[r.Hash]:
+		r.State = protocol.ErasureWaiting
+	case r.FinishedAt.IsZero():
+		r.State = protocol.ErasureErasing
+	default:
+		r.State = protocol.ErasureErased
+	}
+	return r, true, nil
+}
+
+func (s *Service) loadRequests(ctx context.Context) (all []request, err error) {
+	files, err := s.config.KV.List(ctx, requestKeyPrefix)
+	for _, f := range files {
+		r, ok, err := s.load(ctx, f.Name)
+		if err != nil {
+			return nil, err
+		}
+		if ok {
+			all = append(all, r)
+		}
+	}
+	return all, err
+}

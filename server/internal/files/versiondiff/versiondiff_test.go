@@ -1,0 +1,143 @@
+package versiondiff
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"phonghop/server/internal/files/outline"
+	"phonghop/shared/protocol"
+)
+
+// pagesOf lays out a text. A form feed starts a page, a tab starts a cell, and a line with ^ is in the top margin.
+func pagesOf(content string) (out []outline.Page) {
+	for page := range strings.SplitSeq(content, "\f") {
+		p := outline.Page{Width: 595, Height: 842}
+		for n, row := range strings.Split(page, "\n") {
+			y := float64(60 + 16*n)
+			if strings.HasPrefix(row, "^") {
+				y = 30
+			}
+			for column, cell := range strings.Split(strings.TrimPrefix(row, "^"), "\t") {
+				l, x := protocol.TextLine{}, float64(85+100*column)
+				for w := range strings.FieldsSeq(cell) {
+					l.Words, x = append(l.Words, protocol.TextWord{Text: w, Box: [4]float64{x, y, x + 20, y + 15}}), x+23
+				}
+				p.Lines = append(p.Lines, l)
+			}
+		}
+		out = append(out, p)
+	}
+	return out
+}
+
+// Summary formats changes as "old>new". It is also used by the external tests.
+func Summary(r protocol.Changes) string {
+	var out []string
+	for _, c := range r.Changes {
+		out = append(out, c.Old+">"+c.New+map[bool]string{true: " minor"}[c.Minor])
+	}
+	return strings.Join(out, ", ")
+}
+
+func TestCompare(t *testing.T) {
+	for name, c := range map[string][3]string{
+		"breaks":               {"một hai\nba\f^2\nbốn năm", "một\f^2\nhai ba bốn\f^3\nnăm", ""},
+		"word split at a dash": {"số 12/NQ-HĐND năm 2025-2030", "số 12/NQ-\nHĐND năm 2025-\n2030", ""},
+		"running header":       {"^Lần một\na b\f^Lần một\nc d e", "^Lần hai\na\f^Lần hai\nb c d e", "một>hai"},
+		"accent":               {"được bán đất", "được bàn đất", "bán>bàn"},
+		"punctuation":          {"của hội;", "của Hội.", "hội;>Hội. minor"},
+		"decimal mark":         {"là 1.280 tỷ", "là 1,280 tỷ", "1.280>1,280"},
+		"new article":          {"Xong.\nĐiều 3. Giá.", "Xong.\nĐiều 2a. Phí.\nĐiều 3. Giá.", ">Điều 2a. Phí."},
+		"page reference":       {"a\fThu\tTrang 12\nb", "a\fThu\tTrang 13\nb", "12>13"},
+		"month":                {"^1\na\f^2\nb\f^3\n3/2025\nc", "^1\na\f^2\nb\f^3\n3/2026\nc", "3/2025>3/2026"},
+		"lone number":          {"Thu\f2\nChi", "Thu\f3\nChi", "2>3"},
+		"lone number removed":  {"Thu\f2\nChi", "Thu\fChi", "2>"},
+		"lone numbers":         {"a\f1\nb\f2\nc", "a\f2\nb\f3\nc", "1>2, 2>3"},
+		"digit changes cell":   {"Thu\t1\t23", "Thu\t12\t3", "1 | 23>12 | 3"},
+		"sign changes cell":    {"Thu\t-\t5", "Thu\t\t-5", "- | 5>-5"},
+		"value changes cell":   {"Thu\t5\t\nChi\t7", "Thu\t\t5\nChi\t7", "5>5"},
+		"split row":            {"Giá\nnước\tSở\fHết", "Giá\tSở\fnước\nHết", ""},
+		"repeated row":         {"Xã\t5\nHết\fXã\t5\nHết", "Xã\t5\nHết\fHết", "Xã | 5>"},
+	} {
+		if got := Summary(Compare(pagesOf(c[0]), pagesOf(c[1]))); got != c[2] {
+			t.Errorf("%s: %q, want %q", name, got, c[2])
+		}
+	}
+}
+
+func TestChangeHasItsPlaceAndContext(t *testing.T) {
+	const text = "Điều 1. Dự toán:\fa) Dự phòng: %d tỷ đồng;\nb) Khác."
+	c := Compare(pagesOf(fmt.Sprintf(text, 920)), pagesOf(fmt.Sprintf(text, 720))).Changes[0]
+	if got := fmt.Sprintln(c.Article, c.Page, c.Before, c.After, c.Boxes); got != "Điều 1 2 a) Dự phòng: tỷ đồng; [[154 60 174 75]]\n" {
+		t.Error(got)
+	}
+}
+
+func TestScans(t *testing.T) {
+	typed, scan := pagesOf("Chi đầu tư phát triển là 920 tỷ"), pagesOf("Chỉ đâu tư, phát triển là 720 tỷ\f")
+	scan[0].Recognized = true
+	if r := Compare(typed, scan); Summary(r) != "920>720" || !r.Recognized || !r.Changes[0].Recognized || !slices.Equal(r.NewUnread, []int{2}) {
+		t.Errorf("%+v", r)
+	}
+	if r := Compare(typed, scan[1:]); len(r.Changes) > 0 || len(r.NewUnread) != 1 {
+		t.Errorf("without text: %+v", r)
+	}
+}
+
+func TestHunksTurnTheOldTextIntoTheNew(t *testing.T) {
+	pieces := rapid.SliceOfN(rapid.SampledFrom([]string{"a ", "B. ", "1 ", "2", "\t", "\n", "\f", "^", "Điều ", "c d e f g h i k ", "“"}), 60, 400)
+	rapid.Check(t, func(t *rapid.T) {
+		a, b := pagesOf(strings.Join(pieces.Draw(t, "old"), "")), pagesOf(strings.Join(pieces.Draw(t, "new"), ""))
+		Compare(a, b) // must not panic
+		older, newer := wordsOf(a), wordsOf(b)
+		hunks := diffWords(older, newer)
+		slideToParagraphs(hunks, older, newer)
+		for _, h := range slices.Backward(joinNearby(hunks, newer)) {
+			older = slices.Replace(older, h.a0, h.a1, newer[h.b0:h.b1]...)
+		}
+		if !slices.EqualFunc(older, newer, func(x, y word) bool { return x.Text == y.Text }) {
+			t.Fatal("the texts differ")
+		}
+	})
+}
+
+// randomText returns pages of 500 words from a vocabulary of the given size.
+func randomText(seed uint64, pages, vocabulary int) string {
+	var b strings.Builder
+	r := rand.New(rand.NewPCG(seed, 0))
+	for range pages {
+		for range 25 {
+			for range 20 {
+				fmt.Fprintf(&b, "w%d ", r.IntN(vocabulary))
+			}
+			b.WriteString("\n")
+		}
+		b.WriteString("end\f")
+	}
+	return b.String()
+}
+
+func TestManyChangesStaySeparate(t *testing.T) {
+	text := randomText(1, 100, 2000)
+	r := Compare(pagesOf(text), pagesOf(strings.ReplaceAll(text, "\n", "more\n")))
+	if len(r.Changes) != maxChanges || r.Omitted != 2500-maxChanges {
+		t.Errorf("%d changes and %d omitted", len(r.Changes), r.Omitted)
+	}
+}
+
+func BenchmarkUnrelatedTexts(b *testing.B) {
+	for _, vocabulary := range []int{2, 2000} {
+		b.Run(fmt.Sprint(vocabulary), func(b *testing.B) {
+			older, newer := pagesOf(randomText(1, 1000, vocabulary)), pagesOf(randomText(2, 1000, vocabulary))
+			b.ReportAllocs()
+			for b.Loop() {
+				Compare(older, newer)
+			}
+		})
+	}
+}
