@@ -208,7 +208,7 @@ type RegisterEntry struct {
 
 // OfficialFileName returns the name for a file of a version. It has the meeting's date until the version has its own.
 func OfficialFileName(s meeting.State, v meeting.OfficialVersion) string {
-	file := ReportFile{Kind: string(v.Ref.Type), Number: v.NumberText(), Date: s.Starts}
+	file := FileNameParts{Kind: string(v.Ref.Type), Number: v.NumberText(), Date: s.Starts}
 	if v.Ref.Item != "" || v.Number.Serial == 0 {
 		file.Part = OfficialFilePart(s, v.Ref)
 	}
@@ -220,7 +220,7 @@ func OfficialFileName(s meeting.State, v meeting.OfficialVersion) string {
 	return file.Name("pdf")
 }
 
-// OfficialFilePart returns the ReportFile.Part that distinguishes a document from the meeting's others of its kind, such as
+// OfficialFilePart returns the FileNameParts.Part that distinguishes a document from the meeting's others of its kind, such as
 // "nội dung 3 biểu quyết 2". It is empty for a document about the whole meeting.
 func OfficialFilePart(s meeting.State, ref meeting.OfficialRef) string {
 	item, vote, isAboutVote := ref.Vote()

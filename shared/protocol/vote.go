@@ -8,7 +8,7 @@ const (
 	IssueBallotCredential Endpoint[CredentialRequest, CredentialResponse] = "POST /v1/meetings/{meeting}/items/{item}/votes/{vote}/credential"
 	CastSecretBallot      Endpoint[SecretBallot, BallotResponse]          = "POST /v1/ballots"
 	ListBallots           Endpoint[None, BallotList]                      = "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/ballots"
-	GetVoteReport         Endpoint[None, File]                            = "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/report{?format}"
+	GetVoteRecord         Endpoint[None, File]                            = "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/report{?format}"
 	GetOpinionReport      Endpoint[None, File]                            = "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/opinions{?format}"
 	GetOpinionForm        Endpoint[None, File]                            = "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/opinions/{person}"
 )

@@ -42,7 +42,7 @@ func TestEveryPlaceOfTheDeskOpens(t *testing.T) {
 		step{"the sitting starts", send(meeting.OpenSitting{})},
 		visit("desk.tab_proceedings", tab, "notes.heading"),
 		step{"the meeting ends", send(meeting.Close{})},
-		visit("place.documents", tab, "reports.kind.minutes"),
+		visit("place.documents", tab, "official.kind.minutes"),
 		step{"the page of the minutes is beside their text", func() error {
 			return c.WaitFor(c.ctx, "the page is drawn", func(ctx context.Context) (bool, error) {
 				img, err := s.Screenshot(ctx)

@@ -37,16 +37,16 @@ func TestEditAndDownloadGeneratedDocument(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	id, createErr := secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Phiên họp tháng 12", Place: "Phòng số 1"})
 	secretary.mustSucceed(createErr)
-	const paper = protocol.ReportInvitation
-	var text protocol.ReportText
+	const paper = protocol.DraftInvitation
+	var text protocol.OfficialText
 	secretary.waitFor("the server has the meeting", func() bool {
 		came := make(chan error, 1)
-		fetch(secretary, protocol.GetReportText.At(id, paper), func(now protocol.ReportText, err error) { text = now; came <- err })
+		fetch(secretary, protocol.GetOfficialText.At(id, paper), func(now protocol.OfficialText, err error) { text = now; came <- err })
 		return <-came == nil
 	})
 	for _, p := range text.Passages {
 		if p.Text == "Địa điểm: Phòng số 1." {
-			text = mustFetch(secretary, protocol.EditReportText.With(protocol.PassageChange{ID: p.ID, ETag: p.ETag, Text: "Địa điểm: Hội trường."}, id, paper))
+			text = mustFetch(secretary, protocol.EditOfficialText.With(protocol.PassageChange{ID: p.ID, ETag: p.ETag, Text: "Địa điểm: Hội trường."}, id, paper))
 		}
 	}
 	var form bytes.Buffer
@@ -65,7 +65,7 @@ func TestEditAndDownloadGeneratedDocument(t *testing.T) {
 	if forms := mustFetch(secretary, protocol.ListTemplates.At()).Templates; len(forms) != 1 || forms[0].Name != "Mẫu.docx" {
 		t.Errorf("the forms: %+v", forms)
 	}
-	file := mustFetch(secretary, protocol.GetReport.At(id, paper+".docx").Flag("custom_template", true))
+	file := mustFetch(secretary, protocol.GetOfficialDraft.At(id, paper+".docx").Flag("custom_template", true))
 	if text := servertest.DOCXText(t, file.Data); !strings.Contains(text, "Mời họp tại Hội trường") || !strings.HasPrefix(file.Name, "giay-moi") {
 		t.Errorf("%s contains %s", file.Name, text)
 	}

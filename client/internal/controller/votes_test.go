@@ -391,7 +391,7 @@ func TestVoteReport(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	fetch := func(d *testDevice, form string) (data string, err error) {
 		got := make(chan struct{})
-		fetch(d, protocol.GetVoteReport.At(h.voteRef.Args()...).Query("format", form), func(f protocol.File, c error) { data, err = string(f.Data), c; close(got) })
+		fetch(d, protocol.GetVoteRecord.At(h.voteRef.Args()...).Query("format", form), func(f protocol.File, c error) { data, err = string(f.Data), c; close(got) })
 		<-got
 		return data, err
 	}

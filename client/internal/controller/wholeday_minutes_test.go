@@ -20,7 +20,7 @@ var updateGolden = flag.Bool("update", false, "write the minutes anew: read them
 func (d *sessionScenario) verifyMinutes() {
 	d.t.Helper()
 	got := make(chan []byte, 1)
-	fetch(d.secretary, protocol.GetReport.At(d.meetingID, protocol.ReportMinutes+".docx"), func(file protocol.File, err error) {
+	fetch(d.secretary, protocol.GetOfficialDraft.At(d.meetingID, protocol.DraftMinutes+".docx"), func(file protocol.File, err error) {
 		if err != nil {
 			d.t.Errorf("the minutes: %s", err)
 		}

@@ -66,7 +66,7 @@ type Job struct {
 // Check returns the name of the file, or a *meeting.Refusal if the request is invalid or not allowed.
 func (j *Job) Check(ctx context.Context) (name string, err error) {
 	s, err := j.authorize(ctx)
-	file := protocol.ReportFile{Part: s.Title, Date: s.Starts}
+	file := protocol.FileNameParts{Part: s.Title, Date: s.Starts}
 	switch j.Kind {
 	case protocol.ExportPack:
 		file.Kind = "Tài liệu họp"
@@ -75,9 +75,9 @@ func (j *Job) Check(ctx context.Context) (name string, err error) {
 	case protocol.ExportArchive:
 		return "SIP_" + j.fileCode(s) + ".zip", err
 	case protocol.ExportOffice:
-		return protocol.ReportFile{Kind: "Dữ liệu cơ quan", Date: j.Now}.Name("zip"), err
+		return protocol.FileNameParts{Kind: "Dữ liệu cơ quan", Date: j.Now}.Name("zip"), err
 	default:
-		return bundle.ZIPName(protocol.ReportFile{Kind: "Dữ liệu", Part: s.Title, Date: j.Now}.Name("zip")), err
+		return bundle.ZIPName(protocol.FileNameParts{Kind: "Dữ liệu", Part: s.Title, Date: j.Now}.Name("zip")), err
 	}
 	return file.Name("pdf"), err
 }

@@ -87,7 +87,7 @@ func (f *stallFixture) stallEveryTransfer(t testing.TB, ballots int) (stop func(
 	for _, path := range []string{
 		f.chair.createExport(packRequest) + "/file", f.chair.createExport(data) + "/file", f.chair.createExport(data) + "/file",
 		f.documentPath, f.documentPath + "/annotated?layer=shared", f.documentPath + "/pages/1?width=200",
-		protocol.GetNoteSummary.At(testMeetingID).Path, protocol.GetReport.At(testMeetingID, "invitation.pdf").Path,
+		protocol.GetNoteSummary.At(testMeetingID).Path, protocol.GetOfficialDraft.At(testMeetingID, "invitation.pdf").Path,
 	} {
 		f.chair.stall(ctx, &requests, "GET", path)
 	}
@@ -114,7 +114,7 @@ func TestStalledClientDelaysNobody(t *testing.T) { // [H80]
 	for _, kind := range []protocol.ExportKind{protocol.ExportPack, protocol.ExportForms, protocol.ExportData} {
 		f.secretary.export(protocol.ExportRequest{Kind: kind, Meeting: testMeetingID})
 	}
-	for _, path := range []string{f.documentPath + "/annotated?layer=shared", protocol.GetReport.At(testMeetingID, "invitation.pdf").Path} {
+	for _, path := range []string{f.documentPath + "/annotated?layer=shared", protocol.GetOfficialDraft.At(testMeetingID, "invitation.pdf").Path} {
 		if status := f.secretary.callJSON("GET", path, nil, nil); status != http.StatusOK {
 			t.Errorf("%s: %d", path, status)
 		}

@@ -17,7 +17,7 @@ func TestCorrectionAfterClosingChangesSubmittedMinutes(t *testing.T) { // [C37]
 	f := newOfficialFixture(t, servertest.New(t))
 	f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
 	f.secretary.runCommand(testMeetingID, meeting.CorrectAttendance{Sitting: 1, Person: servertest.Delegate, As: attendance.AttendsByPhone, Reason: "Dự từ xa"})
-	var text protocol.ReportText
+	var text protocol.OfficialText
 	f.secretary.callJSON("GET", f.textPath(), nil, &text)
 	if !slices.ContainsFunc(text.Passages, func(p protocol.Passage) bool { return strings.Contains(p.Text, "dự qua điện thoại") }) {
 		t.Errorf("the minutes lack the correction: %+v", text.Passages)

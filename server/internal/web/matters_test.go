@@ -57,7 +57,7 @@ func TestExportsHoldTheAdoptedVersion(t *testing.T) { // [Q21]
 func TestAnnulledSecretVoteCanStillBeVerified(t *testing.T) { // [Q20]
 	h := newVotedFixture(t, servertest.New(t))
 	h.chair.runCommand(testMeetingID, meeting.AnnulVote{Item: "open", Vote: "v1", Reason: "Sai danh sách"})
-	wantTexts(t, h.members[0].wordText(t, protocol.GetVoteReport.At(testMeetingID, "open", "v1").Query("format", "docx").Path),
+	wantTexts(t, h.members[0].wordText(t, protocol.GetVoteRecord.At(testMeetingID, "open", "v1").Query("format", "docx").Path),
 		"đã bị hủy bỏ", "Sai danh sách", "2/3")
 	data, _ := h.secretary.export(protocol.ExportRequest{Kind: protocol.ExportData, Meeting: testMeetingID})
 	if report := verifyExport(t, data); len(report.Problems) > 0 {
@@ -87,7 +87,7 @@ func TestApprovedNoticeKeepsItsTasks(t *testing.T) { // [H31] [Z8]
 	f.approve(ref, 1)
 	f.room.AdvanceClock(time.Second)
 	send(task.SetDue{Ref: public.Ref, Due: "2040-03-15"}, task.Withdraw{Ref: public.Ref, Text: "Thôi"}, assign("later", "open"))
-	wantTexts(t, f.secretary.wordText(t, protocol.GetReport.At(testMeetingID, "notice.docx").Path),
+	wantTexts(t, f.secretary.wordText(t, protocol.GetOfficialDraft.At(testMeetingID, "notice.docx").Path),
 		"Việc public", "15/02/2040", "!Việc mistake", "!Việc restricted", "!Việc later")
 	if f.status(f.secretary, ref).Outdated {
 		t.Error("the progress of a task changed the approved notice")

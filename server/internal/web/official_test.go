@@ -172,7 +172,7 @@ func (f *officialFixture) textPath() string {
 // edit returns the change that replaces the first passage of the minutes that contains old.
 func (f *officialFixture) edit(old, replacement string) protocol.PassageChange {
 	f.t.Helper()
-	var text protocol.ReportText
+	var text protocol.OfficialText
 	f.secretary.callJSON("GET", f.textPath(), nil, &text)
 	at := slices.IndexFunc(text.Passages, func(p protocol.Passage) bool { return strings.Contains(p.Text, old) })
 	if at < 0 {
@@ -251,7 +251,7 @@ func TestApprovalIsRefusedAfterTextOrFactsChange(t *testing.T) { // [O5]
 	f.secretary.expectError("POST", f.path(minutesRef, "/submit"), submit, 409, protocol.CodeUnreviewedEdits)
 	autosave := f.edit("phương án hai", "Chọn phương án hai nhé")
 	autosave.Unreviewed = true
-	if status := f.secretary.callJSON("PUT", f.textPath(), autosave, &protocol.ReportText{}); status != 200 {
+	if status := f.secretary.callJSON("PUT", f.textPath(), autosave, &protocol.OfficialText{}); status != 200 {
 		t.Fatalf("autosave: status = %d", status)
 	}
 	f.secretary.expectError("POST", f.path(minutesRef, "/submit"), submit, 409, protocol.CodeUnreviewedEdits)
@@ -368,7 +368,7 @@ func TestSubmissionIsRefusedWhileEditedPassageHasNoSource(t *testing.T) { // [O5
 	f.mustEdit("Ghi thêm", edit.Text)
 	f.secretary.runCommand(testMeetingID, meeting.RemoveNote{Item: "open", Note: "late"})
 	f.secretary.expectError("POST", f.path(minutesRef, "/submit"), protocol.SubmitOfficial{Version: 1}, 409, protocol.CodeUnreviewedEdits)
-	if status := f.secretary.callJSON("PUT", f.textPath(), protocol.PassageChange{ID: edit.ID, Undo: true}, &protocol.ReportText{}); status != 200 {
+	if status := f.secretary.callJSON("PUT", f.textPath(), protocol.PassageChange{ID: edit.ID, Undo: true}, &protocol.OfficialText{}); status != 200 {
 		t.Fatalf("deleting the edit: status = %d", status)
 	}
 	f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})

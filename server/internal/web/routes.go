@@ -56,14 +56,14 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Service: &integration.Service{Registry: c.Registry, KV: c.KV, Translate: responder.Translator.FormatVietnamese},
 		Keys:    c.APIKeys, Webhooks: c.Webhooks, Documents: documents, AuditLog: c.AuditLog, Responder: responder,
 	}).Register(router)
-	reports := &api.ReportHandler{
+	reports := &api.OfficialHandler{
 		Worker: c.Annotator, Statistics: c.Statistics, Admission: admit, Restore: c.Restore, AuditLog: c.AuditLog, Accounts: c.Accounts,
 		Registry: c.Registry, KV: c.KV, Documents: c.Documents, Mail: c.Mail, Translator: responder.Translator, Room: c.RoomID, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, Now: c.Now,
 	}
 	reports.Register(router)
-	(&api.StatisticsHandler{Reports: reports}).Register(router)
-	(&api.SigningHandler{Reports: reports, Auth: auth, Worker: c.Annotator}).Register(router)
-	(&api.ExportHandler{Auth: auth, Documents: documents, Reports: reports, Ballots: c.Ballots, ProgramVersion: c.ProgramVersion,
+	(&api.StatisticsHandler{Official: reports}).Register(router)
+	(&api.SigningHandler{Official: reports, Auth: auth, Worker: c.Annotator}).Register(router)
+	(&api.ExportHandler{Auth: auth, Documents: documents, Official: reports, Ballots: c.Ballots, ProgramVersion: c.ProgramVersion,
 		Approvals: approvals}).Register(router)
 	(&api.TaskHandler{Registry: c.Registry, Accounts: c.Accounts, KV: c.KV, Restore: c.Restore, Now: c.Now}).Register(router)
 	(&pages.Handler{

@@ -282,14 +282,14 @@ func (d *decision) resolveSubmission(c Command, item ItemID, resolution Submissi
 			return err
 		}
 	}
-	paper, there := d.state.Secretariat[item].Submissions.Find(resolution.Submission)
+	submission, there := d.state.Secretariat[item].Submissions.Find(resolution.Submission)
 	switch {
-	case !there || resolution.State == secretariat.Retracted && paper.By != d.actor.Person:
+	case !there || resolution.State == secretariat.Retracted && submission.By != d.actor.Person:
 		return newRefusal(NotFound, "submission")
-	case paper.State == resolution.State:
+	case submission.State == resolution.State:
 		return nil
-	case paper.State != secretariat.Submitted:
-		return newRefusal(BadState, string(paper.State))
+	case submission.State != secretariat.Submitted:
+		return newRefusal(BadState, string(submission.State))
 	}
 	d.emitTo(SecretariatStream(item), resolution)
 	return nil

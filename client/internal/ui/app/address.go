@@ -154,7 +154,7 @@ func (a *App) openAddress(address string) {
 	case console == "poll" && a.Shell.Options.Consoles.Poll != nil:
 		a.Consultations.Edit(id)
 	case console == "reports" && meetingID != "":
-		a.Reports.Open(meetingID)
+		a.Official.Open(meetingID)
 	case at.Item != "":
 		a.pendingSearchHit = &selectedSearchHit{meetingID, at, time.Now().Add(searchHitLoadTimeout)}
 	}

@@ -48,7 +48,7 @@ type App struct {
 	SpeakingScreens   speakscreen.Area
 	Requests          requestscreen.Area
 	Minutes           minutesscreen.Area
-	Reports           officialscreen.Area
+	Official          officialscreen.Area
 	Reader            readerscreen.Area
 	VersionComparison comparescreen.Area
 	Exports           exportscreen.Area
@@ -117,13 +117,13 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.Settings = settingsscreen.Area{Shell: s, Services: services.Settings, OpenBindings: a.Signing.OpenBindings}
 	a.Home = homescreen.Area{Shell: s, Services: services.Home, OpenFile: a.Reader.OpenFile,
 		OpenAgenda: a.openMeetingOrShelf, OpenSearchHit: a.openSearchHit, OpenAllSearchHits: a.openAllSearchHits,
-		OpenDocument: a.openDocumentOrItem, OpenInvitationReply: a.Agenda.OpenInvitationReply, OpenOfficial: a.Reports.OpenFromList,
+		OpenDocument: a.openDocumentOrItem, OpenInvitationReply: a.Agenda.OpenInvitationReply, OpenOfficial: a.Official.OpenFromList,
 		OpenConsultation: a.Consultations.Open, OpenTask: a.Tasks.OpenTask, TaskCard: a.Tasks.TaskCard, NewCover: a.Covers.New}
 	a.Agenda = agendascreen.Area{Shell: s, Services: services.Agenda,
 		OpenDocument: a.Reader.OpenDocument, OpenPresentedPage: a.Reader.OpenPresentedPage, OpenSearch: a.Reader.OpenSearch,
 		OpenRecusals:   a.Attendance.OpenRecusals,
 		OpenAttendance: a.Attendance.Open, OpenQuestions: a.SpeakingScreens.OpenQuestions,
-		OfficialSection: a.Reports.MeetingSection, Covers: a.Covers, ConclusionCard: a.Minutes.ConclusionCard,
+		OfficialSection: a.Official.MeetingSection, Covers: a.Covers, ConclusionCard: a.Minutes.ConclusionCard,
 		OpenServiceCalls: a.Requests.Open, ServiceCallSection: a.Requests.PendingCallsSection,
 		NewNotesSection: a.Notes.NewSection, SpeakingNoteSection: a.Notes.SpeakingNoteSection,
 		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls,
@@ -132,13 +132,13 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.SpeakingScreens = speakscreen.Area{Shell: s, Services: services.SpeakingScreens, OpenItem: a.Agenda.OpenItem}
 	a.Requests = requestscreen.Area{Shell: s, Services: services.Requests}
 	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, TaskSection: a.Tasks.ConclusionSection}
-	a.Reports = officialscreen.Area{Shell: s, Services: services.Reports, OpenConclusion: a.Minutes.OpenConclusion, AddToLibrary: a.addToLibrary,
+	a.Official = officialscreen.Area{Shell: s, Services: services.Official, OpenConclusion: a.Minutes.OpenConclusion, AddToLibrary: a.addToLibrary,
 		OpenReader: a.Reader.OpenWith, EmbedReader: a.Reader.Embed, OpenTab: a.openDocumentsTab, HasTab: a.hasDocumentsTab,
 		PreparesPoll: a.Consultations.IsSecretaryOf,
 		LacksTasks:   a.Tasks.LacksTasks, HasOutdatedTasks: a.Tasks.HasOutdatedTasks, UnsavedConclusions: a.Minutes.UnsavedConclusions}
 	a.Reader = readerscreen.Area{Shell: s, Services: services.Reader, OpenItem: a.openItemOrFolder,
 		OpenVersionComparison: a.VersionComparison.Open, OpenSideBySide: a.VersionComparison.OpenSideBySide,
-		OpenServiceCalls: a.Requests.Open, OpenOfficial: a.Reports.OpenOfficial, OpenHelp: a.OpenHelp,
+		OpenServiceCalls: a.Requests.Open, OpenOfficial: a.Official.OpenOfficial, OpenHelp: a.OpenHelp,
 		OpenNotes: a.Notes.Open, EditSpeakingNote: a.Notes.EditSpeakingNote,
 		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls}
 	a.Library = libraryscreen.Area{Shell: s, Services: services.Library, OpenDocument: a.Reader.OpenDocument, OpenSearch: a.Reader.OpenSearch}
@@ -151,7 +151,7 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.Projector = projectorscreen.Area{Shell: s, Services: services.Projector}
 	a.Signing = signscreen.Area{Shell: s, Services: services.Signing, PickKeyFile: filepicker.FileDialogs{Window: s.Window}.PickKeyFile}
 	if a.Signing.CanSign() {
-		a.Reports.OpenSignDialog = a.openSignDialog
+		a.Official.OpenSignDialog = a.openSignDialog
 	}
 	a.Tasks = taskscreen.Area{Shell: s, Services: services.Tasks, OpenTaskOrigin: a.openTaskOrigin, OpenFile: a.Reader.OpenFile}
 }
@@ -195,7 +195,7 @@ func (a *App) BeforeDraw() {
 	a.autoOpenMeeting()
 	a.autoOpenChairConsole()
 	a.openPendingSearchHit()
-	a.openReportsAfterClosing()
+	a.openOfficialTabAfterClosing()
 	a.Settings.ShowPINResetNotices()
 }
 

@@ -14,7 +14,7 @@ func (a *App) connectChairConsole(services *chairscreen.Services) {
 		return
 	}
 	links := chairscreen.Links{OpenAttendance: a.Attendance.Open, OpenConclusion: a.Minutes.OpenConclusion, OpenDocument: a.Reader.OpenDocument,
-		OpenReports: a.Reports.Open}
+		OpenOfficialTab: a.Official.Open}
 	a.Reader.NewConsole = func(id string) readerscreen.Console { return chairscreen.New(a.Shell, *services, links, id) }
 }
 

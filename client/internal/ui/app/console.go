@@ -19,7 +19,7 @@ func (a *App) connectConsoleCallbacks() {
 	consoles, window := a.Shell.Options.Consoles, a.Shell.Window
 	links := shell.NavigationCallbacks{Stack: a.Shell.Host.Stack, Leave: a.Shell.Pop, OpenDocument: a.openDocumentFromConsole,
 		OpenFile: a.Reader.OpenFile, OpenMeeting: a.openMeetingOrShelf, Update: a.Shell.Update, OpenPlace: a.Shell.OpenPlace,
-		OpenOfficial:   func(id string, ref meeting.OfficialRef) { a.Reports.OpenOfficial(id, ref, 0) },
+		OpenOfficial:   func(id string, ref meeting.OfficialRef) { a.Official.OpenOfficial(id, ref, 0) },
 		OpenNewMeeting: func(id string, err error) { a.Agenda.Open(id); a.Shell.ShowCommandResult(err) }}
 	a.connectDesk(links)
 	if consoles.Statistics != nil {
@@ -91,7 +91,7 @@ func (a *App) connectDeskLoader(load func(address string)) {
 	a.openPollEditor = func(id string) { open("/console/poll/meeting/" + consultations.ConsolePrefix + id) }
 	a.openAdministration = func(section string) { open(strings.TrimSuffix("/admin/"+section, "/")) }
 	a.openStatistics = func(section string) { open(strings.TrimSuffix("/statistics/"+section, "/")) }
-	a.Reports.LoadDesk = func(id string) {
+	a.Official.LoadDesk = func(id string) {
 		if a.Consultations.IsConsultation(id) { // its page lists its documents
 			open("/meeting/" + consultations.ConsolePrefix + id)
 		} else {

@@ -42,10 +42,10 @@ func (a *App) autoOpenMeeting() {
 	}
 }
 
-// openReportsAfterClosing takes a secretary to the meeting's documents when the meeting closes in front of them. On a
+// openOfficialTabAfterClosing takes a secretary to the meeting's documents when the meeting closes in front of them. On a
 // screen where they may be reading or typing, it waits until they return to the meeting's page. It leaves them
 // at their notes or in a form, where the page's button leads to the documents.
-func (a *App) openReportsAfterClosing() {
+func (a *App) openOfficialTabAfterClosing() {
 	var page *agendascreen.Page
 	for _, v := range a.Shell.Views() {
 		if p, ok := v.(*agendascreen.Page); ok {
@@ -64,7 +64,7 @@ func (a *App) openReportsAfterClosing() {
 	case a.servedMeetingID == page.MeetingID && m.Phase == meeting.Closed && (top == shell.View(page) || isConsoleOf(top, page.MeetingID)):
 		a.servedMeetingID = ""
 		if top != shell.View(page) || page.Tab() != agendascreen.TabProceedings && a.Shell.Host.Stack.Depth() == 0 {
-			a.Reports.Open(page.MeetingID)
+			a.Official.Open(page.MeetingID)
 		}
 	}
 }

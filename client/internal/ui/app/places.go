@@ -17,7 +17,7 @@ func (a *App) Places() []shell.Place {
 		{ID: shell.PlaceHome, Icon: icons.House, LabelKey: "place.home", Count: len(a.Home.Inbox(v))},
 		{ID: shell.PlaceMeetings, Icon: icons.Calendar, LabelKey: "meetings.title", Open: a.Home.OpenMeetings},
 		{ID: shell.PlaceOpinions, Icon: icons.MessageSquareText, LabelKey: "place.opinions", Open: a.Consultations.OpenRegister},
-		{ID: shell.PlaceDocuments, Icon: icons.FileText, LabelKey: "place.documents", Open: a.Reports.OpenRegister},
+		{ID: shell.PlaceDocuments, Icon: icons.FileText, LabelKey: "place.documents", Open: a.Official.OpenRegister},
 		{ID: shell.PlaceTasks, Icon: icons.ListChecks, LabelKey: "place.tasks", Open: a.Tasks.Open},
 		{ID: shell.PlaceLibrary, Icon: icons.Library, LabelKey: "library.title", Open: a.openLibrary},
 		{ID: shell.PlaceNotes, Icon: icons.NotebookPen, LabelKey: "place.notes", Open: a.Notes.OpenAll},

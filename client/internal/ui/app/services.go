@@ -45,7 +45,7 @@ type Services struct {
 	SpeakingScreens   speakscreen.Services
 	Requests          requestscreen.Services
 	Minutes           minutesscreen.Services
-	Reports           officialscreen.Services
+	Official          officialscreen.Services
 	Reader            readerscreen.Services
 	VersionComparison comparescreen.Services
 	Exports           exportscreen.Services
@@ -108,7 +108,7 @@ func ServicesFromController(c *controller.Controller) Services {
 		SpeakingScreens: speakscreen.Services{Commands: c.Device, Agenda: c.Agenda, Speakers: c.Speakers},
 		Requests:        requestscreen.Services{Commands: c.Device, Agenda: c.Agenda, Requests: c.Requests},
 		Minutes:         minutesscreen.Services{Commands: c.Device, Minutes: c.Minutes, Conclusions: c.Conclusions},
-		Reports:         officialscreen.Services{Device: c.Device, Commands: c.Device, Agenda: c.Agenda, Corrections: c.Minutes, Official: c.Official},
+		Official:        officialscreen.Services{Device: c.Device, Commands: c.Device, Agenda: c.Agenda, Corrections: c.Minutes, Official: c.Official},
 		Reader: readerscreen.Services{Commands: c.Device, Agenda: c.Agenda, Search: c.Reader, Changes: c.Reader, Reader: c.Reader, Chair: c.Chair,
 			Ink: c.Annotations, Requests: c.Requests, LoadDocument: loadDocument, LoadTaskDocument: loadTaskDocument},
 		VersionComparison: comparescreen.Services{Agenda: c.Agenda, Reader: c.Reader},

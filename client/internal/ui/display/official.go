@@ -11,14 +11,14 @@ import (
 
 // OfficialName returns the kind of a document, and what distinguishes it from others of that kind.
 func OfficialName(r officialdocs.Row) string {
-	kind := i18n.T("reports.kind." + string(r.Ref.Type))
+	kind := i18n.T("official.kind." + string(r.Ref.Type))
 	switch {
 	case strings.HasPrefix(strings.ToLower(r.Subject), strings.ToLower(kind)):
 		return r.Subject
 	case r.Subject != "":
 		return kind + ": " + r.Subject
 	case r.ItemTitle != "":
-		return i18n.T("reports.apart", kind, r.ItemNumber, r.ItemTitle)
+		return i18n.T("official.apart", kind, r.ItemNumber, r.ItemTitle)
 	case r.Ref.Item != "" && r.ItemNumber != "":
 		return i18n.T("issuing.of_item_number", kind, r.ItemNumber)
 	case r.Ref.Item != "":

@@ -54,7 +54,7 @@ func (inv Invitation) BuildPDFAttachment() (mailqueue.Attachment, error) {
 	if err := p.PDF(&b); err != nil {
 		return mailqueue.Attachment{}, fmt.Errorf("invitation: %w", err)
 	}
-	file := protocol.ReportFile{Kind: protocol.ReportInvitation, Number: p.Head.Number, Date: p.Created}
+	file := protocol.FileNameParts{Kind: protocol.DraftInvitation, Number: p.Head.Number, Date: p.Created}
 	return mailqueue.Attachment{Name: file.Name("pdf"), MediaType: "application/pdf", Data: b.Bytes()}, nil
 }
 

@@ -85,7 +85,7 @@ func findFieldsInGraphics(template []byte, found func(field string)) error {
 	return nil
 }
 
-// SampleTemplate returns a template in the standard layout for a kind of document (see protocol.ReportKinds). When it
+// SampleTemplate returns a template in the standard layout for a kind of document (see protocol.TemplateKinds). When it
 // is filled in, it contains the complete document.
 func SampleTemplate(kind string) Document {
 	out := Document{Head: Head{Issuer: []string{"{{cơ quan}}"}, Number: "{{số}}", PlaceAndDate: "{{địa danh, ngày}}"},
@@ -93,12 +93,12 @@ func SampleTemplate(kind string) Document {
 		Right: Signature{Lines: []string{"{{quyền hạn, chức vụ}}"}, Name: "{{người ký}}"}, Recipients: []string{"{{nơi nhận}}"},
 		Created: time.Unix(0, 0)}
 	switch kind {
-	case protocol.ReportAttendance:
+	case protocol.DraftAttendance:
 		out.Head.Number, out.Recipients = "", nil
 		fallthrough
-	case protocol.ReportMinutes:
+	case protocol.DraftMinutes:
 		out.Left, out.FontSize = Signature{Lines: []string{"THƯ KÝ"}, Name: "{{người ký bên trái}}"}, 13
-	case protocol.ReportNotice:
+	case protocol.DraftNotice:
 		out.Head.Superior, out.Head.Issuer = []string{"{{cơ quan chủ quản}}"}, []string{"{{cơ quan ban hành}}"}
 	}
 	return out

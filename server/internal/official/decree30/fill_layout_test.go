@@ -118,7 +118,7 @@ func TestUnknownFieldsInAllParts(t *testing.T) {
 			t.Errorf("a field remains in %s", got)
 		}
 	}
-	unknown, err := UnknownFields(template.Bytes(), protocol.TemplateFields(protocol.ReportMinutes))
+	unknown, err := UnknownFields(template.Bytes(), protocol.TemplateFields(protocol.DraftMinutes))
 	if want := []string{"{{lạ}}", "{{document}}", "{{header1}}", "{{footer2}}", "{{footnotes}}"}; err != nil || !slices.Equal(unknown, want) {
 		t.Errorf("UnknownFields = %q, %v, want %q", unknown, err, want)
 	}
@@ -133,7 +133,7 @@ func TestFieldNamesMatchSpec(t *testing.T) { // [H32]
 	}
 	slices.Sort(listed)
 	var all []string
-	for _, kind := range protocol.ReportKinds() {
+	for _, kind := range protocol.TemplateKinds() {
 		all = append(all, protocol.TemplateFields(kind)...)
 	}
 	if want := slices.Compact(slices.Sorted(slices.Values(all))); !slices.Equal(slices.Compact(listed), want) {
@@ -143,7 +143,7 @@ func TestFieldNamesMatchSpec(t *testing.T) { // [H32]
 
 func TestUnknownFieldsDependOnKindAndPlace(t *testing.T) {
 	template := customTemplate(t, `<w:p>`+runXML("{{số}} {{chủ tọa}}")+`<w:r><v:textpath style="" string="Số {{Số}}"/><a:t>{{người ký}}</a:t></w:r></w:p>`)
-	unknown, err := UnknownFields(template, protocol.TemplateFields(protocol.ReportNotice))
+	unknown, err := UnknownFields(template, protocol.TemplateFields(protocol.DraftNotice))
 	if want := []string{"{{chủ tọa}}", "{{Số}}", "{{người ký}}"}; err != nil || !slices.Equal(unknown, want) {
 		t.Errorf("UnknownFields = %q, %v, want %q", unknown, err, want)
 	}

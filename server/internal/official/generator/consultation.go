@@ -212,7 +212,7 @@ func (s MeetingData) AnswerForm(who meeting.PersonID) (decree30.Document, time.T
 	}
 	m := c.Members[at]
 	out := decree30.Document{Title: "Phiếu ghi ý kiến: " + s.Meeting.Title, Author: m.Name, FontSize: 13,
-		Head: s.workingPaperHead(m.Answer.At),
+		Head: s.unissuedHead(m.Answer.At),
 		Kind: "PHIẾU GHI Ý KIẾN", Subject: []string{s.Meeting.Title}, Recipients: []string{"Thư ký tổng hợp ý kiến"},
 		Right: decree30.Signature{Lines: []string{"NGƯỜI CHO Ý KIẾN"}, Name: m.Name}}
 	out.Body = append([]decree30.Block{decree30.LabeledParagraph("Người cho ý kiến", withPosition(m.Name, m.FullPosition())+"."),

@@ -51,14 +51,14 @@ func (s MeetingData) head(kind official.Kind, day time.Time) decree30.Head {
 	return out
 }
 
-// workingPaperHead returns the heading of a paper that is not issued, such as a list of tasks.
-func (s MeetingData) workingPaperHead(day time.Time) decree30.Head {
+// unissuedHead returns the heading of a document that is not issued, such as a list of tasks.
+func (s MeetingData) unissuedHead(day time.Time) decree30.Head {
 	out := s.head(official.Minutes, day)
 	out.Number = ""
 	return out
 }
 
-// unnumberedLetterhead is like workingPaperHead for a paper without a date.
+// unnumberedLetterhead is like unissuedHead for a document without a date.
 func (s MeetingData) unnumberedLetterhead() typeset.Letterhead {
 	l := s.letterhead(official.Minutes)
 	return typeset.Letterhead{Superior: l.Superior, Issuer: l.Name, Unnumbered: true}

@@ -149,7 +149,7 @@ func (s MeetingData) matterPart(v record.Vote) decree30.Block {
 	}
 	part := paragraphPart("vote "+string(v.ID), voteIntro(v)+" "+outcome+".")
 	if len(v.Plan.Poll.Grades) > 0 { // the sentence has no figures
-		part.Blocks = append(part.Blocks, gradesTable(s.voteReportFor(v), true))
+		part.Blocks = append(part.Blocks, gradesTable(s.voteOutcomeFor(v), true))
 	}
 	return part
 }

@@ -200,7 +200,7 @@ func (s MeetingData) DossierIndex(fileCode string, rows [][]string, at time.Time
 	for i, row := range rows {
 		table.Rows = append(table.Rows, append([]string{strconv.Itoa(i + 1)}, row...))
 	}
-	head := s.workingPaperHead(at)
+	head := s.unissuedHead(at)
 	if len(head.Issuer) == 0 { // the package names the same creator
 		head.Issuer = []string{strings.ToUpper(s.Issuer())}
 	}

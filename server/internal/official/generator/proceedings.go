@@ -221,9 +221,9 @@ func (s MeetingData) conclusionBlocks(c record.Conclusion) []decree30.Block {
 	return append([]decree30.Block{decree30.BlockGroup{ID: "label", Blocks: []decree30.Block{heading}}}, decree30.Paragraphs(c.Text)...)
 }
 
-// voteReportFor returns a Vote that produces the text about v. The minutes thus describe the vote in the same words as
+// voteOutcomeFor returns a Vote that produces the text about v. The minutes thus describe the vote in the same words as
 // the vote's separate record does.
-func (s MeetingData) voteReportFor(v record.Vote) Vote {
+func (s MeetingData) voteOutcomeFor(v record.Vote) Vote {
 	return Vote{Voting: v.Voting, Result: v.Result, Zone: s.Zone, Translate: s.translate}
 }
 
@@ -281,7 +281,7 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	if v.State == meeting.Cancelled {
 		return []decree30.Block{decree30.Paragraph(voteIntro(v) + " Đã hủy, không có kết quả." + reasonText(v.Reason))}
 	}
-	w := s.voteReportFor(v)
+	w := s.voteOutcomeFor(v)
 	how := "Hình thức: " + w.votingMethodText()
 	if v.Plan.InAdvance {
 		how = "Thời gian: từ " + s.formatDateTime(v.Opened) + " đến " + s.formatEnd(v.Opened, v.Closed)
@@ -340,7 +340,7 @@ func (s MeetingData) presentLabel(v record.Vote) string {
 }
 
 func (s MeetingData) voteCounts(v record.Vote) []string {
-	w, r := s.voteReportFor(v), v.Result
+	w, r := s.voteOutcomeFor(v), v.Result
 	counts := []string{s.terms("tổng số thành viên ") + formatCount(r.Members)}
 	if v.Plan.InAdvance {
 		counts = append(counts, "số phiếu gửi đi "+formatCount(r.Voters), "số phiếu nhận về "+formatCount(r.Cast+r.InvalidBallots))

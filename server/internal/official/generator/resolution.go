@@ -40,7 +40,7 @@ func (s MeetingData) Resolution(matter meeting.Matter) decree30.Document {
 	add("resolves", true, decree30.Run{Text: "QUYẾT NGHỊ:", Bold: true})
 	add("first", false, decree30.Run{Text: "Điều 1. ", Bold: true}, decree30.Run{Text: articleText(matter, question)})
 	if len(last.Plan.Poll.Grades) > 0 {
-		out.Body = append(out.Body, gradesTable(s.voteReportFor(record.Vote{Voting: last}), false))
+		out.Body = append(out.Body, gradesTable(s.voteOutcomeFor(record.Vote{Voting: last}), false))
 	}
 	const duty = "Các cơ quan, đơn vị và cá nhân liên quan chịu trách nhiệm thi hành Nghị quyết này."
 	if article := (decree30.Run{Text: "Điều 2. ", Bold: true}); closing == "" {

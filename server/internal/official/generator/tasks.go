@@ -136,7 +136,7 @@ func (t TaskList) summary(all []taskRow) string {
 func (t TaskList) Document() decree30.Document {
 	day, all := t.Now.In(workday.VietnamTimeZone), t.rows()
 	out := decree30.Document{Title: task.TaskReviewItemTitle, Author: t.Office.Room, Created: day, FontSize: 13,
-		Head: t.Office.workingPaperHead(day),
+		Head: t.Office.unissuedHead(day),
 		Kind: "DANH MỤC NHIỆM VỤ", Subject: []string{task.TaskReviewItemTitle}, Body: []decree30.Block{decree30.Paragraph(t.summary(all))}}
 	list := decree30.Table{Columns: []decree30.Column{
 		{Title: "STT", Width: 11, Center: true}, {Title: "Nội dung", Width: 66}, {Title: "Chủ trì", Width: 36}, {Title: "Hạn", Width: 23, Center: true}, {Title: "Tình trạng", Width: 32},

@@ -21,12 +21,12 @@ import (
 	"phonghop/test/prereq"
 )
 
-// documentsByKind returns one document for each of protocol.ReportKinds.
+// documentsByKind returns one document for each of protocol.TemplateKinds.
 func documentsByKind(t *testing.T, data MeetingData) map[string]decree30.Document {
 	t.Helper()
 	out := map[string]decree30.Document{}
-	for kind, build := range map[string]func() (decree30.Document, error){protocol.ReportMinutes: data.Minutes, protocol.ReportNotice: data.ConclusionNotice,
-		protocol.ReportResolution: firstResolution(data), protocol.ReportInvitation: data.Invitation, protocol.ReportAttendance: data.AttendanceList} {
+	for kind, build := range map[string]func() (decree30.Document, error){protocol.DraftMinutes: data.Minutes, protocol.DraftNotice: data.ConclusionNotice,
+		protocol.DraftResolution: firstResolution(data), protocol.DraftInvitation: data.Invitation, protocol.DraftAttendance: data.AttendanceList} {
 		doc, err := build()
 		if err != nil {
 			t.Fatalf("%s: %v", kind, err)
@@ -103,7 +103,7 @@ func TestSampleTemplatesGiveCompleteDocuments(t *testing.T) { // [H32]
 func TestTemplateSavedAsDOC(t *testing.T) { // [H32]
 	prereq.SkipInQuickTier(t, "LibreOffice")
 	prereq.RequirePrograms(t, "soffice")
-	dir, kind := t.TempDir(), protocol.ReportAttendance
+	dir, kind := t.TempDir(), protocol.DraftAttendance
 	if err := os.WriteFile(filepath.Join(dir, "template.docx"), sampleTemplate(t, kind), 0o600); err != nil {
 		t.Fatal(err)
 	}

@@ -10,14 +10,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func (h *ReportHandler) registerAnswerForm(r *httpx.Router) {
+func (h *OfficialHandler) registerAnswerForm(r *httpx.Router) {
 	httpx.Handle(r, protocol.CreateAnswerForm, h.createAnswerForm,
 		httpx.Route{Summary: "Generate the form of one's written opinion for signing"})
 }
 
 // createAnswerForm generates the PDF of the caller's answer to a consultation, unless it exists. It returns the
 // protocol.SigningTarget with which the caller signs that file.
-func (h *ReportHandler) createAnswerForm(r httpx.Request) (out protocol.SigningTarget, err error) {
+func (h *OfficialHandler) createAnswerForm(r httpx.Request) (out protocol.SigningTarget, err error) {
 	id, who := r.PathValue("meeting"), r.Caller.Person.ID
 	o, err := h.findOfficial(r.Context(), r.Caller, id, meeting.AnswerRef)
 	if err == nil && len(o.document.Versions) == 0 {
@@ -31,12 +31,12 @@ func (h *ReportHandler) createAnswerForm(r httpx.Request) (out protocol.SigningT
 	return protocol.SigningTarget{Version: 1, Hash: o.state.AnswerDocument(who).Latest().File.Hash, Role: official.ChairSigner}, nil
 }
 
-func (h *ReportHandler) storeAnswerForm(r httpx.Request, o officialRequest) error {
+func (h *OfficialHandler) storeAnswerForm(r httpx.Request, o officialRequest) error {
 	who := o.viewer.Person
 	command := func(answeredAt time.Time, file official.File, anchor official.Anchor) meeting.Command {
 		return meeting.AttachAnswerForm{AnsweredAt: answeredAt, Form: secretariat.AnswerForm{File: file, Anchor: anchor}}
 	}
-	data, err := h.loadMeetingReportData(r)
+	data, err := h.loadMeetingData(r)
 	if err != nil {
 		return err
 	}

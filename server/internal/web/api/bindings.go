@@ -21,7 +21,7 @@ func (h *SigningHandler) registerBindings(r *httpx.Router) {
 
 // proposeBinding keeps a binding until it is confirmed, and returns the refusal of the signature that lacked it.
 func (h *SigningHandler) proposeBinding(sender meeting.PersonID, c roster.Certificate) error {
-	c.By, c.Day = sender, org.DateOf(h.Reports.Now())
+	c.By, c.Day = sender, org.DateOf(h.Official.Now())
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.proposedBySender[sender] = c
@@ -29,7 +29,7 @@ func (h *SigningHandler) proposeBinding(sender meeting.PersonID, c roster.Certif
 }
 
 func (h *SigningHandler) listBindings(r httpx.Request) (protocol.Bindings, error) {
-	room, me := h.Reports.Registry.Roster().State(), r.Caller.Person.ID
+	room, me := h.Official.Registry.Roster().State(), r.Caller.Person.ID
 	describe := func(c roster.Certificate) protocol.Binding {
 		return protocol.Binding{Certificate: c, HolderName: room.People[c.Person].Name + room.Org.Units[c.Unit].Name, ByName: room.People[c.By].Name}
 	}
@@ -73,7 +73,7 @@ func withoutRepeatedProposals(all []protocol.Binding) (out []protocol.Binding) {
 }
 
 func (h *SigningHandler) saveBinding(r httpx.Request, body roster.SetCertificate) (protocol.Bindings, error) {
-	if err := changeRoster(r, h.Reports.Registry, body); err != nil {
+	if err := changeRoster(r, h.Official.Registry, body); err != nil {
 		return protocol.Bindings{}, err
 	}
 	return h.listBindings(r)

@@ -33,7 +33,7 @@ func sendGenerated(r httpx.Request, name string, write func(io.Writer) error) er
 }
 
 // sendLarge is like sendGenerated, but first waits until no other large document is being generated.
-func (h *ReportHandler) sendLarge(r httpx.Request, name string, write func(io.Writer) error) error {
+func (h *OfficialHandler) sendLarge(r httpx.Request, name string, write func(io.Writer) error) error {
 	ticket, err := h.Admission.Enter(r.Context(), admission.Generate, r.Caller.ID())
 	if err != nil {
 		return err

@@ -40,7 +40,7 @@ const maxExportsPerPerson = 4
 type ExportHandler struct {
 	Auth           *httpx.Authenticator
 	Documents      *DocumentHandler
-	Reports        *ReportHandler
+	Official       *OfficialHandler
 	Ballots        *ballotbox.Service // nil disables secret votes
 	ProgramVersion string
 	Approvals      *export.Approvals
@@ -99,16 +99,16 @@ var errTooManyExports = httpx.NewError(http.StatusTooManyRequests, protocol.Code
 
 // newJob returns an export for the caller, without its Progress and Warn functions. Only Job.Check works without a ticket.
 func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportRequest, ticket *admission.Ticket) *export.Job {
-	d, extender := h.Documents, h.Reports.newExtender(ticket)
+	d, extender := h.Documents, h.Official.newExtender(ticket)
 	return &export.Job{ExportRequest: request, Person: caller.Person, Now: d.Now().In(workday.VietnamTimeZone).Truncate(time.Second), Program: h.ProgramVersion,
 		Registry: d.Registry, Documents: d.Documents, Confidential: d.Confidential, Device: caller.Session.Device, Notebooks: d.Notes, Ballots: h.Ballots, Worker: d.Annotator,
 		Approvals: h.Approvals,
 		Record: func(ctx context.Context) (generator.MeetingData, error) {
 			events, err := d.Registry.Events(ctx, request.Meeting)
-			return h.Reports.toMeetingReportData(record.Build(events)), err
+			return h.Official.toMeetingData(record.Build(events)), err
 		},
 		Extend: func(ctx context.Context, v meeting.OfficialVersion) (official.File, signing.Extension, error) {
-			return h.Reports.extendOfficial(ctx, extender, request.Meeting, caller.Person.ID, v)
+			return h.Official.extendOfficial(ctx, extender, request.Meeting, caller.Person.ID, v)
 		},
 		Strokes: func(ctx context.Context, item meeting.ItemID, hash string) ([]annotate.Stroke, error) {
 			return d.strokesForExport(ctx, caller, request.Meeting, string(item), hash, "private")

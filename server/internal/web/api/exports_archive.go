@@ -27,24 +27,24 @@ func (h *ExportHandler) recordArchive(ctx context.Context, caller httpx.Caller, 
 	all := slices.Concat(request.Documents, slices.DeleteFunc(earlier, func(d protocol.DossierDocument) bool { return indexOfHash(request.Documents, d.Hash) >= 0 }))
 	confirmed, _ := json.Marshal(all[:min(len(all), protocol.MaxDossierDocuments)]) // it has only strings
 	record := kvstore.File{Name: archiveKeyPrefix + request.Meeting, Title: request.Dossier.Number, By: caller.ID(),
-		At: h.Reports.Registry.Now(), Data: confirmed}
-	if err := h.Reports.KV.Put(context.WithoutCancel(ctx), record); err != nil { // the caller has the file in any case
+		At: h.Official.Registry.Now(), Data: confirmed}
+	if err := h.Official.KV.Put(context.WithoutCancel(ctx), record); err != nil { // the caller has the file in any case
 		h.Auth.Log.Error("cannot record an archive package", "meeting", request.Meeting, "err", err)
 	}
 }
 
 // serveArchiveStatus describes the latest archive package of a meeting. See [X10].
 func (h *ExportHandler) serveArchiveStatus(r httpx.Request) (out protocol.ArchiveStatus, err error) {
-	state, err := h.Reports.loadMeetingForSecretaryOrChair(r)
+	state, err := h.Official.loadMeetingForSecretaryOrChair(r)
 	if err != nil {
 		return out, err
 	}
-	record, ok, err := h.Reports.KV.Open(r.Context(), archiveKeyPrefix+r.PathValue("meeting"))
+	record, ok, err := h.Official.KV.Open(r.Context(), archiveKeyPrefix+r.PathValue("meeting"))
 	if err != nil || !ok {
 		return out, err
 	}
 	out = protocol.ArchiveStatus{At: record.At, Number: record.Title}
-	out.By = h.Reports.Registry.Roster().State().People[roster.PersonID(record.By)].Name
+	out.By = h.Official.Registry.Roster().State().People[roster.PersonID(record.By)].Name
 	out.Outdated = slices.ContainsFunc(state.ReadableOfficialVersions(r.Caller.Person.ID),
 		func(v meeting.OfficialVersion) bool { return v.Issued.At.After(record.At) })
 	return out, nil
@@ -76,7 +76,7 @@ func (h *ExportHandler) serveArchiveContents(r httpx.Request) (out protocol.Arch
 }
 
 func (h *ExportHandler) confirmedDocuments(ctx context.Context, meetingID string) (out []protocol.DossierDocument, err error) {
-	record, _, err := h.Reports.KV.Open(context.WithoutCancel(ctx), archiveKeyPrefix+meetingID)
+	record, _, err := h.Official.KV.Open(context.WithoutCancel(ctx), archiveKeyPrefix+meetingID)
 	_ = json.Unmarshal(record.Data, &out) // there are none without a record
 	return out, err
 }

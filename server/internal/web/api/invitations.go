@@ -28,7 +28,7 @@ type invitationWithDeliveries struct {
 	contacts map[roster.PersonID]roster.Contact
 }
 
-func (h *ReportHandler) registerInvitations(r *httpx.Router) {
+func (h *OfficialHandler) registerInvitations(r *httpx.Router) {
 	httpx.Handle(r, protocol.ListInvitations, h.listInvitations, httpx.Route{Summary: "List the invitations"})
 	httpx.Handle(r, protocol.MailInvitations, h.sendInvitations, httpx.Route{Summary: "Send invitations by e-mail"})
 	httpx.Handle(r, protocol.AddInvitationCopy, h.recordInvitationCopy, httpx.Route{Summary: "Record that an invitation was copied"})
@@ -39,7 +39,7 @@ func (h *ReportHandler) registerInvitations(r *httpx.Router) {
 }
 
 // loadInvitationWithDeliveries loads the invitation state. The caller must be a secretary of the meeting.
-func (h *ReportHandler) loadInvitationWithDeliveries(r httpx.Request) (inv invitationWithDeliveries, err error) {
+func (h *OfficialHandler) loadInvitationWithDeliveries(r httpx.Request) (inv invitationWithDeliveries, err error) {
 	id := r.PathValue("meeting")
 	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, r.Caller, id)
 	if err != nil {
@@ -55,7 +55,7 @@ func (h *ReportHandler) loadInvitationWithDeliveries(r httpx.Request) (inv invit
 }
 
 // loadEditedInvitation is like loadInvitationHistory, and adds the passages that were edited by hand.
-func (h *ReportHandler) loadEditedInvitation(ctx context.Context, id string, state meeting.State) (inv invitationWithDeliveries, err error) {
+func (h *OfficialHandler) loadEditedInvitation(ctx context.Context, id string, state meeting.State) (inv invitationWithDeliveries, err error) {
 	if inv, err = h.loadInvitationHistory(ctx, id, state); err != nil {
 		return inv, err
 	}
@@ -66,7 +66,7 @@ func (h *ReportHandler) loadEditedInvitation(ctx context.Context, id string, sta
 
 // loadInvitationHistory loads the emails and copies of a meeting's invitation, and derives its current revision. It
 // checks no permissions.
-func (h *ReportHandler) loadInvitationHistory(ctx context.Context, id string, state meeting.State) (inv invitationWithDeliveries, err error) {
+func (h *OfficialHandler) loadInvitationHistory(ctx context.Context, id string, state meeting.State) (inv invitationWithDeliveries, err error) {
 	inv.Invitation = invite.Invitation{Data: h.invitationData(state), State: state, Meeting: id, At: h.Now()}
 	if inv.emails, err = h.Mail.Deliveries(ctx, id); err != nil {
 		return inv, err
@@ -92,7 +92,7 @@ func (h *ReportHandler) loadInvitationHistory(ctx context.Context, id string, st
 const invitationCopiesKeyPrefix = "invitation-copies/"
 
 // saveInvitationCopy adds a copy to inv and stores it. The caller must have held h.copiesMu since it loaded inv.
-func (h *ReportHandler) saveInvitationCopy(r httpx.Request, inv *invitationWithDeliveries, form string, person roster.PersonID) error {
+func (h *OfficialHandler) saveInvitationCopy(r httpx.Request, inv *invitationWithDeliveries, form string, person roster.PersonID) error {
 	inv.copies = inv.copies.With(inv.Invitation, form, person)
 	data, err := json.Marshal(inv.copies)
 	if err != nil {
@@ -102,7 +102,7 @@ func (h *ReportHandler) saveInvitationCopy(r httpx.Request, inv *invitationWithD
 }
 
 // recordInvitationCopy records that a secretary took the invitation to pass it on outside the system.
-func (h *ReportHandler) recordInvitationCopy(r httpx.Request, body protocol.RecordInvitationCopy) (out protocol.Invitations, err error) {
+func (h *OfficialHandler) recordInvitationCopy(r httpx.Request, body protocol.RecordInvitationCopy) (out protocol.Invitations, err error) {
 	h.copiesMu.Lock()
 	defer h.copiesMu.Unlock()
 	inv, err := h.loadInvitationWithDeliveries(r)
@@ -121,7 +121,7 @@ func (h *ReportHandler) recordInvitationCopy(r httpx.Request, body protocol.Reco
 }
 
 // recordIssuedInvitation records which revision of the invitation was issued.
-func (h *ReportHandler) recordIssuedInvitation(r httpx.Request) error {
+func (h *OfficialHandler) recordIssuedInvitation(r httpx.Request) error {
 	state, err := h.meetingStateFromMainStream(r, r.PathValue("meeting"))
 	if err != nil {
 		return err
@@ -137,12 +137,12 @@ func (h *ReportHandler) recordIssuedInvitation(r httpx.Request) error {
 
 // listInvitations reports which participants were invited by email. For each participant who was not invited, it gives
 // the reason.
-func (h *ReportHandler) listInvitations(r httpx.Request) (protocol.Invitations, error) {
+func (h *OfficialHandler) listInvitations(r httpx.Request) (protocol.Invitations, error) {
 	h.schedules.announceChanges(r.Context()) // the desk asks right after a change, possibly before the mail queue woke up
 	return h.invitationStatus(r)
 }
 
-func (h *ReportHandler) invitationStatus(r httpx.Request) (out protocol.Invitations, err error) {
+func (h *OfficialHandler) invitationStatus(r httpx.Request) (out protocol.Invitations, err error) {
 	inv, err := h.loadInvitationWithDeliveries(r)
 	if err != nil {
 		return out, err
@@ -150,7 +150,7 @@ func (h *ReportHandler) invitationStatus(r httpx.Request) (out protocol.Invitati
 	return h.toProtocolInvitations(inv), nil
 }
 
-func (h *ReportHandler) toProtocolInvitations(inv invitationWithDeliveries) protocol.Invitations {
+func (h *OfficialHandler) toProtocolInvitations(inv invitationWithDeliveries) protocol.Invitations {
 	out := protocol.Invitations{Mail: h.Mail.Enabled(), Withdrawn: inv.Previous.Cancelled, Text: inv.TextForSMSOrChat(), People: []protocol.Invitee{},
 		Copies: inv.DescribeCopiesForAll(inv.copies)}
 	for _, p := range inv.people {
@@ -166,7 +166,7 @@ func (h *ReportHandler) toProtocolInvitations(inv invitationWithDeliveries) prot
 
 // sendInvitations queues invitation emails. The queue is durably stored before the HTTP response is written. The emails
 // are then sent in the background.
-func (h *ReportHandler) sendInvitations(r httpx.Request, body protocol.SendInvitations) (out protocol.Invitations, err error) {
+func (h *OfficialHandler) sendInvitations(r httpx.Request, body protocol.SendInvitations) (out protocol.Invitations, err error) {
 	ticket, err := h.Admission.Enter(r.Context(), admission.Invitation, r.Caller.ID())
 	if err != nil {
 		return out, err
@@ -212,7 +212,7 @@ func (inv invitationWithDeliveries) hasCurrentEmailWaiting(id roster.PersonID) b
 }
 
 // queueInvitations queues one mailing for the recipients among selected. The caller must hold the slot of admission.Invitation.
-func (h *ReportHandler) queueInvitations(r httpx.Request, inv invitationWithDeliveries, mailingID string, selected []roster.PersonID) error {
+func (h *OfficialHandler) queueInvitations(r httpx.Request, inv invitationWithDeliveries, mailingID string, selected []roster.PersonID) error {
 	recipients, err := inv.recipients(selected)
 	if err != nil || len(recipients) == 0 {
 		return err
@@ -229,7 +229,7 @@ func (h *ReportHandler) queueInvitations(r httpx.Request, inv invitationWithDeli
 
 // mailIssuedInvitation sends the due invitations, if the invitation was just issued with e-mail. If the server stops before
 // that, the invitees get only the announcement of the document, and their invitations stay due.
-func (h *ReportHandler) mailIssuedInvitation(r httpx.Request) error {
+func (h *OfficialHandler) mailIssuedInvitation(r httpx.Request) error {
 	ticket, err := h.Admission.Enter(r.Context(), admission.Invitation, r.Caller.ID())
 	if err != nil {
 		return err
@@ -269,7 +269,7 @@ func (inv invitationWithDeliveries) recipients(selected []roster.PersonID) (reci
 }
 
 // servePhoneList sends the participants' phone list to the meeting's secretaries.
-func (h *ReportHandler) servePhoneList(r httpx.Request) error {
+func (h *OfficialHandler) servePhoneList(r httpx.Request) error {
 	inv, err := h.loadInvitationWithDeliveries(r)
 	if err != nil {
 		return err
@@ -279,7 +279,7 @@ func (h *ReportHandler) servePhoneList(r httpx.Request) error {
 
 // serveMeetingCalendar sends the meeting as an iCalendar file to its participants. It records the download, so that the
 // file of the next version gets a higher sequence number.
-func (h *ReportHandler) serveMeetingCalendar(r httpx.Request) error {
+func (h *OfficialHandler) serveMeetingCalendar(r httpx.Request) error {
 	state, err := h.meetingStateFromMainStream(r, r.PathValue("meeting"))
 	if err != nil {
 		return err
@@ -292,7 +292,7 @@ func (h *ReportHandler) serveMeetingCalendar(r httpx.Request) error {
 	return nil
 }
 
-func (h *ReportHandler) buildAndRecordCalendarFile(r httpx.Request, state meeting.State) ([]byte, error) {
+func (h *OfficialHandler) buildAndRecordCalendarFile(r httpx.Request, state meeting.State) ([]byte, error) {
 	h.copiesMu.Lock()
 	defer h.copiesMu.Unlock()
 	inv, err := h.loadInvitationHistory(r.Context(), r.PathValue("meeting"), state)

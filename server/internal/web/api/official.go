@@ -25,7 +25,7 @@ type officialRequest struct {
 	state     meeting.State // with all streams, so it must not be sent to the caller
 }
 
-func (h *ReportHandler) registerOfficial(r *httpx.Router) {
+func (h *OfficialHandler) registerOfficial(r *httpx.Router) {
 	httpx.Handle(r, protocol.GetOfficialStatus, h.serveOfficialStatus, httpx.Route{Summary: "Get the state of an official document"})
 	httpx.Handle(r, protocol.GetDraftPage, h.serveDraftPage, httpx.Route{Summary: "Render a page of a draft"})
 	httpx.Handle(r, protocol.ConfigureDocument, officialStep(h, meeting.Secretary, h.configureOfficial),
@@ -47,12 +47,12 @@ func (h *ReportHandler) registerOfficial(r *httpx.Router) {
 
 // loadOfficial returns the document that the URL identifies, or ErrNotFound if the caller neither sees its stream, nor signs or
 // receives it.
-func (h *ReportHandler) loadOfficial(r httpx.Request) (officialRequest, error) {
+func (h *OfficialHandler) loadOfficial(r httpx.Request) (officialRequest, error) {
 	ref := requestedRef(r, r.PathValue("kind"))
 	return h.findOfficial(r.Context(), r.Caller, r.PathValue("meeting"), ref)
 }
 
-func (h *ReportHandler) findOfficial(ctx context.Context, caller httpx.Caller, meetingID string, ref meeting.OfficialRef) (officialRequest, error) {
+func (h *OfficialHandler) findOfficial(ctx context.Context, caller httpx.Caller, meetingID string, ref meeting.OfficialRef) (officialRequest, error) {
 	state, err := h.Registry.UnfilteredState(ctx, meetingID)
 	if err != nil {
 		return officialRequest{}, err
@@ -69,7 +69,7 @@ func (h *ReportHandler) findOfficial(ctx context.Context, caller httpx.Caller, m
 }
 
 // serveOfficialStatus returns a protocol.OfficialStatus. Every step responds with it.
-func (h *ReportHandler) serveOfficialStatus(r httpx.Request) (out protocol.OfficialStatus, err error) {
+func (h *OfficialHandler) serveOfficialStatus(r httpx.Request) (out protocol.OfficialStatus, err error) {
 	o, err := h.loadOfficial(r)
 	if err != nil {
 		return out, err
@@ -106,7 +106,7 @@ func (h *ReportHandler) serveOfficialStatus(r httpx.Request) (out protocol.Offic
 
 // officialStep returns the handler of a step whose request body is a T. If the caller has the role, the handler calls
 // do and responds with the document's status.
-func officialStep[T any](h *ReportHandler, role meeting.Role, do func(httpx.Request, officialRequest, T) error) func(httpx.Request) (protocol.OfficialStatus, error) {
+func officialStep[T any](h *OfficialHandler, role meeting.Role, do func(httpx.Request, officialRequest, T) error) func(httpx.Request) (protocol.OfficialStatus, error) {
 	return func(r httpx.Request) (out protocol.OfficialStatus, err error) {
 		o, err := h.loadOfficial(r)
 		if err != nil {
@@ -126,7 +126,7 @@ func officialStep[T any](h *ReportHandler, role meeting.Role, do func(httpx.Requ
 	}
 }
 
-func (h *ReportHandler) configureOfficial(r httpx.Request, o officialRequest, body protocol.ConfigureOfficial) (err error) {
+func (h *OfficialHandler) configureOfficial(r httpx.Request, o officialRequest, body protocol.ConfigureOfficial) (err error) {
 	switch source, old := &body.Settings.Source, o.document.Settings.Source; source.Hash {
 	case "":
 		*source = official.File{}
@@ -142,7 +142,7 @@ func (h *ReportHandler) configureOfficial(r httpx.Request, o officialRequest, bo
 }
 
 // submitOfficial renders the current text, stores the file and sends it to the chair.
-func (h *ReportHandler) submitOfficial(r httpx.Request, o officialRequest, body protocol.SubmitOfficial) error {
+func (h *OfficialHandler) submitOfficial(r httpx.Request, o officialRequest, body protocol.SubmitOfficial) error {
 	text, err := h.buildOfficialText(r, o)
 	if err != nil {
 		return err
@@ -169,7 +169,7 @@ func (h *ReportHandler) submitOfficial(r httpx.Request, o officialRequest, body 
 }
 
 // approveOfficial freezes the file that the chair has read, unless the text or the facts have changed since.
-func (h *ReportHandler) approveOfficial(r httpx.Request, o officialRequest, body protocol.OfficialFile) error {
+func (h *OfficialHandler) approveOfficial(r httpx.Request, o officialRequest, body protocol.OfficialFile) error {
 	h.editMu.Lock()
 	defer h.editMu.Unlock()
 	return h.Registry.ExecuteTrustedIfUnchanged(r.Context(), o.meetingID, r.Caller.Person.ID, func() (meeting.Command, error) {
@@ -179,7 +179,7 @@ func (h *ReportHandler) approveOfficial(r httpx.Request, o officialRequest, body
 	})
 }
 
-func (h *ReportHandler) numberOfficial(r httpx.Request, o officialRequest, body protocol.NumberOfficial) error {
+func (h *OfficialHandler) numberOfficial(r httpx.Request, o officialRequest, body protocol.NumberOfficial) error {
 	if version, _ := o.document.Version(body.Version); body.LastSerial.Year != 0 && o.viewer.IsSecretary && version.State == official.Approved {
 		if err := h.saveLastSerial(r, version.Issuing.Issuer, o.ref.Type, body.LastSerial); err != nil {
 			return err
@@ -191,7 +191,7 @@ func (h *ReportHandler) numberOfficial(r httpx.Request, o officialRequest, body 
 
 // uploadedFile returns a file that the caller has uploaded. Knowing the hash of a file is not enough, because using it in a
 // document makes it readable.
-func (h *ReportHandler) uploadedFile(r httpx.Request, hash string) (official.File, error) {
+func (h *OfficialHandler) uploadedFile(r httpx.Request, hash string) (official.File, error) {
 	uploaded, err := h.Documents.UploadedBy(r.Context(), hash, r.Caller.ID())
 	if err != nil {
 		return official.File{}, err
@@ -202,7 +202,7 @@ func (h *ReportHandler) uploadedFile(r httpx.Request, hash string) (official.Fil
 	return h.storedFile(r.Context(), hash)
 }
 
-func (h *ReportHandler) attachOfficialScan(r httpx.Request, o officialRequest, body protocol.OfficialFile) error {
+func (h *OfficialHandler) attachOfficialScan(r httpx.Request, o officialRequest, body protocol.OfficialFile) error {
 	file, err := h.uploadedFile(r, body.Hash)
 	if err != nil {
 		return err
@@ -213,7 +213,7 @@ func (h *ReportHandler) attachOfficialScan(r httpx.Request, o officialRequest, b
 // appendSignedRevision appends a signed file to a version. The file must be in h.Documents, and the calling code must
 // have verified that it begins with the bytes of cmd.PreviousHash and has cmd.Signatures. The command's reference and
 // file are filled in here. See meeting.SignOfficial for the refusals.
-func (h *ReportHandler) appendSignedRevision(ctx context.Context, o officialRequest, hash string, cmd meeting.SignOfficial) (err error) {
+func (h *OfficialHandler) appendSignedRevision(ctx context.Context, o officialRequest, hash string, cmd meeting.SignOfficial) (err error) {
 	if cmd.File, err = h.storedFile(ctx, hash); err != nil {
 		return err
 	}
@@ -221,22 +221,22 @@ func (h *ReportHandler) appendSignedRevision(ctx context.Context, o officialRequ
 	return h.Registry.ExecuteTrusted(ctx, o.meetingID, o.viewer.Person, cmd)
 }
 
-func (h *ReportHandler) storedFile(ctx context.Context, hash string) (official.File, error) {
+func (h *OfficialHandler) storedFile(ctx context.Context, hash string) (official.File, error) {
 	record, err := h.Documents.Document(ctx, hash)
 	return official.File{Hash: hash, Pages: record.Info.PageCount(), Bytes: record.SizeBytes}, err
 }
 
-func (h *ReportHandler) distribution() distribution.Service {
+func (h *OfficialHandler) distribution() distribution.Service {
 	return distribution.Service{Registry: h.Registry, Documents: h.Documents, Mail: h.Mail}
 }
 
 // canMail is false for the invitation to a meeting that is over, which may still be issued for the archive.
-func (h *ReportHandler) canMail(o officialRequest) bool {
+func (h *OfficialHandler) canMail(o officialRequest) bool {
 	return h.Mail.Enabled() && (o.ref.Type != official.Invitation || o.state.Phase != meeting.Closed)
 }
 
 // issueOfficial checks the text again, because notes, conclusions and settings can change after the approval.
-func (h *ReportHandler) issueOfficial(r httpx.Request, o officialRequest, body protocol.IssueOfficial) error {
+func (h *OfficialHandler) issueOfficial(r httpx.Request, o officialRequest, body protocol.IssueOfficial) error {
 	err := h.Registry.ExecuteTrustedIfUnchanged(r.Context(), o.meetingID, r.Caller.Person.ID, func() (meeting.Command, error) {
 		cmd := meeting.IssueOfficial{OfficialRef: o.ref, Version: body.Version, Hash: body.Hash, Mail: h.canMail(o) && !body.NoMail}
 		if body.AcceptOutdated {
@@ -260,7 +260,7 @@ func (h *ReportHandler) issueOfficial(r httpx.Request, o officialRequest, body p
 }
 
 // serveNumberRegister lists the document numbers of a year to those who prepare meetings.
-func (h *ReportHandler) serveNumberRegister(r httpx.Request) (out protocol.NumberRegister, err error) {
+func (h *OfficialHandler) serveNumberRegister(r httpx.Request) (out protocol.NumberRegister, err error) {
 	if !h.Registry.MayPrepareMeetings(r.Caller.ID()) {
 		return out, httpx.ErrNotAllowed
 	}

@@ -17,7 +17,7 @@ import (
 )
 
 // timestampOfficial adds validation data and a document timestamp to an issued version. See [O19].
-func (h *ReportHandler) timestampOfficial(r httpx.Request, o officialRequest, body protocol.OfficialFile) error {
+func (h *OfficialHandler) timestampOfficial(r httpx.Request, o officialRequest, body protocol.OfficialFile) error {
 	version, _ := o.document.Version(body.Version)
 	if url, err := h.Documents.Trust().TimestampServer(r.Context()); err != nil || url == "" {
 		return timestampError(errors.Join(err, trust.ErrNoTimestampServer))
@@ -41,7 +41,7 @@ func (h *ReportHandler) timestampOfficial(r httpx.Request, o officialRequest, bo
 
 // keepValidationData extends a version that has just been issued with today's revocation lists. Verifiers judge a timestamped
 // signature by a list of its time, and the room will have replaced that when the meeting is archived.
-func (h *ReportHandler) keepValidationData(r httpx.Request, o officialRequest, number int) {
+func (h *OfficialHandler) keepValidationData(r httpx.Request, o officialRequest, number int) {
 	version, _ := o.document.Version(number)
 	if !version.HasTimestampedSignature() {
 		return
@@ -64,12 +64,12 @@ func timestampError(err error) error {
 }
 
 // newExtender returns an Extender that holds no slot of the ticket while it waits. An offline one needs no ticket.
-func (h *ReportHandler) newExtender(ticket *admission.Ticket) *signing.Extender {
+func (h *OfficialHandler) newExtender(ticket *admission.Ticket) *signing.Extender {
 	return &signing.Extender{Worker: h.Worker, Trust: h.Documents.Trust(), Now: h.Now(), Yield: ticket.Yield}
 }
 
 // extendOfficial extends the signatures of an issued version as far as it can, and returns the version's archival file.
-func (h *ReportHandler) extendOfficial(ctx context.Context, x *signing.Extender, meetingID string, by meeting.PersonID,
+func (h *OfficialHandler) extendOfficial(ctx context.Context, x *signing.Extender, meetingID string, by meeting.PersonID,
 	v meeting.OfficialVersion,
 ) (file official.File, result signing.Extension, err error) {
 	state, err := h.Registry.UnfilteredState(ctx, meetingID)

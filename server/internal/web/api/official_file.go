@@ -23,7 +23,7 @@ import (
 )
 
 // storeOfficialFile makes and stores the file that the chair is asked to approve. It refuses an unfinished text.
-func (h *ReportHandler) storeOfficialFile(r httpx.Request, t officialText) (file official.File, anchors official.Anchors, err error) {
+func (h *OfficialHandler) storeOfficialFile(r httpx.Request, t officialText) (file official.File, anchors official.Anchors, err error) {
 	defer func() {
 		if refusal, ok := errors.AsType[*faircopy.Refusal](err); ok {
 			err = httpx.NewError(http.StatusUnprocessableEntity, refusal.Code, refusal.Excerpt)
@@ -49,7 +49,7 @@ func (h *ReportHandler) storeOfficialFile(r httpx.Request, t officialText) (file
 }
 
 // withStatistics fills in the body of a statistics report. It returns other texts unchanged.
-func (h *ReportHandler) withStatistics(r httpx.Request, t officialText) (officialText, error) {
+func (h *OfficialHandler) withStatistics(r httpx.Request, t officialText) (officialText, error) {
 	period := t.history.Settings.Statistics
 	if period == (org.Period{}) {
 		return t, nil
@@ -62,7 +62,7 @@ func (h *ReportHandler) withStatistics(r httpx.Request, t officialText) (officia
 }
 
 // storeFilledTemplate returns the hash of the PDF that the office's template gives for a generated text.
-func (h *ReportHandler) storeFilledTemplate(ctx context.Context, t officialText) (string, error) {
+func (h *OfficialHandler) storeFilledTemplate(ctx context.Context, t officialText) (string, error) {
 	template, ok, err := h.KV.Open(ctx, templateKeyPrefix+string(t.history.Kind))
 	if err != nil {
 		return "", err
@@ -76,7 +76,7 @@ func (h *ReportHandler) storeFilledTemplate(ctx context.Context, t officialText)
 }
 
 // readOwnText analyses a stored file. It refuses a confidential one, because a copy would have no handling rules.
-func (h *ReportHandler) readOwnText(ctx context.Context, t officialText, hash string) (*faircopy.Text, error) {
+func (h *OfficialHandler) readOwnText(ctx context.Context, t officialText, hash string) (*faircopy.Text, error) {
 	if h.Registry.IsConfidential(hash) {
 		return nil, &meeting.Refusal{Code: meeting.ConfidentialElsewhere, What: "document"}
 	}
@@ -103,7 +103,7 @@ func (h *ReportHandler) readOwnText(ctx context.Context, t officialText, hash st
 }
 
 // storeFairCopy stores a file that begins with the bytes of a stored one, and is ready to be signed.
-func (h *ReportHandler) storeFairCopy(ctx context.Context, t officialText, hash string) (file official.File, anchors official.Anchors, err error) {
+func (h *OfficialHandler) storeFairCopy(ctx context.Context, t officialText, hash string) (file official.File, anchors official.Anchors, err error) {
 	own, err := h.readOwnText(ctx, t, hash)
 	if err != nil {
 		return file, anchors, err
@@ -124,7 +124,7 @@ func (h *ReportHandler) storeFairCopy(ctx context.Context, t officialText, hash 
 	return file, anchors, err
 }
 
-func (h *ReportHandler) storeWithOverlays(ctx context.Context, hash string, overlays []pades.Overlay) (file official.File, err error) {
+func (h *OfficialHandler) storeWithOverlays(ctx context.Context, hash string, overlays []pades.Overlay) (file official.File, err error) {
 	source, err := h.Documents.Document(ctx, hash)
 	if err != nil {
 		return file, err
@@ -144,7 +144,7 @@ func (h *ReportHandler) storeWithOverlays(ctx context.Context, hash string, over
 }
 
 // addDraftFacts adds the data that is needed to finish a text. An unreadable file has no blanks; submitting it reports the error.
-func (h *ReportHandler) addDraftFacts(r httpx.Request, o officialRequest, status *protocol.OfficialStatus) error {
+func (h *OfficialHandler) addDraftFacts(r httpx.Request, o officialRequest, status *protocol.OfficialStatus) error {
 	templates, err := h.KV.List(r.Context(), templateKeyPrefix+string(o.ref.Type))
 	if status.HasTemplate = len(templates) > 0; err == nil && o.ref == (meeting.OfficialRef{Type: official.Notice}) {
 		status.OmittedAssignees, err = h.omittedAssignees(r.Context(), o)
@@ -166,7 +166,7 @@ func (h *ReportHandler) addDraftFacts(r httpx.Request, o officialRequest, status
 }
 
 // skippedItems returns the value of protocol.OfficialStatus.SkippedItems.
-func (h *ReportHandler) skippedItems(r httpx.Request, o officialRequest) (numbers []string, err error) {
+func (h *OfficialHandler) skippedItems(r httpx.Request, o officialRequest) (numbers []string, err error) {
 	wasBrief := func(id meeting.ItemID) bool {
 		item := o.state.Items[id]
 		return item.State == meeting.Done && item.TimeSpent < meeting.TimeToCorrectWrongAgendaItem
@@ -174,7 +174,7 @@ func (h *ReportHandler) skippedItems(r httpx.Request, o officialRequest) (number
 	if o.ref.Type != official.Minutes || o.document.Settings.Source.Hash != "" || !slices.ContainsFunc(o.state.ItemsConcludedIn(o.ref), wasBrief) {
 		return nil, nil
 	}
-	draft, err := h.loadReport(r, o.ref)
+	draft, err := h.loadDraft(r, o.ref)
 	if err != nil {
 		return nil, err
 	}
@@ -187,7 +187,7 @@ func (h *ReportHandler) skippedItems(r httpx.Request, o officialRequest) (number
 }
 
 // omittedAssignees returns the value of protocol.OfficialStatus.OmittedAssignees for a meeting's main notice.
-func (h *ReportHandler) omittedAssignees(ctx context.Context, o officialRequest) (names []string, err error) {
+func (h *OfficialHandler) omittedAssignees(ctx context.Context, o officialRequest) (names []string, err error) {
 	tasks, err := h.Registry.Tasks().AssignedAtMeeting(ctx, o.meetingID, time.Time{})
 	draft := meeting.OfficialVersion{Ref: o.ref, Version: official.Version{Issuing: *h.issuingOf(o.state, o.ref)}}
 	addressees := o.state.OfficialAddressees(draft, h.Registry.Roster().State(), h.Now())

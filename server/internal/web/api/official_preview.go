@@ -12,7 +12,7 @@ import (
 )
 
 // serveDraftPage renders a page of the text that a secretary would submit now. See [O18].
-func (h *ReportHandler) serveDraftPage(r httpx.Request) (out protocol.DraftPage, err error) {
+func (h *OfficialHandler) serveDraftPage(r httpx.Request) (out protocol.DraftPage, err error) {
 	o, err := h.loadOfficial(r)
 	if err != nil {
 		return out, err
@@ -41,7 +41,7 @@ func (h *ReportHandler) serveDraftPage(r httpx.Request) (out protocol.DraftPage,
 
 // draftPDF returns the own or adopted file, or else the generated text. It refuses a confidential file, because its pages
 // would have no watermark.
-func (h *ReportHandler) draftPDF(r httpx.Request, t officialText) ([]byte, error) {
+func (h *OfficialHandler) draftPDF(r httpx.Request, t officialText) ([]byte, error) {
 	switch {
 	case t.source.Hash == "":
 	case h.Registry.IsConfidential(t.source.Hash), h.Registry.IsConfidential(t.adopted.Hash):

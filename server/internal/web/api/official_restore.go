@@ -14,7 +14,7 @@ import (
 )
 
 // addSerials adds the next number to a secretary's status, and the question after a restore or its answer.
-func (h *ReportHandler) addSerials(r httpx.Request, o officialRequest, now time.Time, out *protocol.OfficialStatus) {
+func (h *OfficialHandler) addSerials(r httpx.Request, o officialRequest, now time.Time, out *protocol.OfficialStatus) {
 	issuer, year := h.issuingOf(o.state, o.ref).Issuer, now.In(workday.VietnamTimeZone).Year()
 	out.NextSerial = h.Registry.NextSerial(issuer, o.ref.Type, year)
 	out.UnknownSerialYear = h.unknownSerialYear(issuer, o.ref.Type, now, cmp.Or(o.state.EarliestOfficialDate(o.ref, o.document.Latest()), now))
@@ -25,7 +25,7 @@ func (h *ReportHandler) addSerials(r httpx.Request, o officialRequest, now time.
 }
 
 // unknownSerialYear returns the year of the first of the times for which the room must ask for a series' last number, or 0.
-func (h *ReportHandler) unknownSerialYear(issuer org.UnitID, kind official.Kind, times ...time.Time) int {
+func (h *OfficialHandler) unknownSerialYear(issuer org.UnitID, kind official.Kind, times ...time.Time) int {
 	for _, t := range times {
 		year := t.In(workday.VietnamTimeZone).Year()
 		if _, isKnown := h.Restore.LastSerial(issuer, kind, year); !isKnown {
@@ -36,7 +36,7 @@ func (h *ReportHandler) unknownSerialYear(issuer org.UnitID, kind official.Kind,
 }
 
 // saveLastSerial stores a secretary's answer after a restore. Only a room secretary may correct an earlier one.
-func (h *ReportHandler) saveLastSerial(r httpx.Request, issuer org.UnitID, kind official.Kind, last protocol.LastSerial) error {
+func (h *OfficialHandler) saveLastSerial(r httpx.Request, issuer org.UnitID, kind official.Kind, last protocol.LastSerial) error {
 	if last.Serial < 0 || last.Serial > official.MaxSerial || last.Year < 2000 {
 		return httpx.NewBadRequestError("last_serial")
 	}

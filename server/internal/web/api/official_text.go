@@ -38,8 +38,8 @@ type officialText struct {
 }
 
 // buildOfficialText generates the text for a secretary or chair. It is the same for each of them.
-func (h *ReportHandler) buildOfficialText(r httpx.Request, o officialRequest) (out officialText, err error) {
-	draft, err := h.loadReport(r, o.ref)
+func (h *OfficialHandler) buildOfficialText(r httpx.Request, o officialRequest) (out officialText, err error) {
+	draft, err := h.loadDraft(r, o.ref)
 	if err != nil {
 		return out, err
 	}
@@ -53,7 +53,7 @@ func (h *ReportHandler) buildOfficialText(r httpx.Request, o officialRequest) (o
 	out.adopted = official.File{Hash: adopted.Hash, Pages: adopted.Pages, Bytes: adopted.Bytes}
 	out.source = cmp.Or(out.history.Settings.Source, out.adopted)
 	if out.source.Hash == "" {
-		edited := h.buildReportText(draft, edits, r.Caller)
+		edited := h.buildDraftText(draft, edits, r.Caller)
 		out.hasUnreviewedEdits = edited.CountToReview() > 0
 		for _, p := range edited.Passages {
 			for _, figure := range p.ChangedFigures() {
@@ -91,7 +91,7 @@ func (t officialText) concludedItems() (out []meeting.ItemID) {
 
 // storeOfficialPDF renders a document and stores it durably, like an upload. The document store gives it page images,
 // search, backups and the check by verify-log.
-func (h *ReportHandler) storeOfficialPDF(r httpx.Request, doc decree30.Document) (official.File, official.Anchors, error) {
+func (h *OfficialHandler) storeOfficialPDF(r httpx.Request, doc decree30.Document) (official.File, official.Anchors, error) {
 	ticket, err := h.Admission.Enter(r.Context(), admission.Generate, r.Caller.ID())
 	if err != nil {
 		return official.File{}, official.Anchors{}, err
@@ -110,13 +110,13 @@ func (h *ReportHandler) storeOfficialPDF(r httpx.Request, doc decree30.Document)
 }
 
 // isFrozen reports whether the document's newest version is approved, so that its text must not be edited.
-func (d requestedReport) isFrozen() bool {
+func (d requestedDraft) isFrozen() bool {
 	return d.meetingState.IsOfficialFrozen(d.ref)
 }
 
 // issuedInvitation returns the issued invitation as an attachment. It returns nil if there is none, if it is too large,
 // or if the text or the facts have changed since: the attachment must not contradict the e-mail.
-func (h *ReportHandler) issuedInvitation(r httpx.Request) (*mailqueue.Attachment, error) {
+func (h *OfficialHandler) issuedInvitation(r httpx.Request) (*mailqueue.Attachment, error) {
 	o, err := h.findOfficial(r.Context(), r.Caller, r.PathValue("meeting"), invitationRef)
 	v := o.document.Latest()
 	if err != nil || v.State != official.Issued {
@@ -131,7 +131,7 @@ func (h *ReportHandler) issuedInvitation(r httpx.Request) (*mailqueue.Attachment
 
 // serveInvitationToInvitee sends the generated invitation to a participant who does not prepare the meeting. It
 // contains only what every participant can read in the meeting's stream, and the secretary's edits.
-func (h *ReportHandler) serveInvitationToInvitee(r httpx.Request, state meeting.State) error {
+func (h *OfficialHandler) serveInvitationToInvitee(r httpx.Request, state meeting.State) error {
 	if state.IsCancelled() {
 		return errMeetingCancelled
 	}
@@ -144,5 +144,5 @@ func (h *ReportHandler) serveInvitationToInvitee(r httpx.Request, state meeting.
 	if err != nil {
 		return err
 	}
-	return h.sendLarge(r, protocol.ReportFile{Kind: protocol.ReportInvitation, Date: state.Starts}.Name("pdf"), invitation.WithEdits(edits).PDF)
+	return h.sendLarge(r, protocol.FileNameParts{Kind: protocol.DraftInvitation, Date: state.Starts}.Name("pdf"), invitation.WithEdits(edits).PDF)
 }

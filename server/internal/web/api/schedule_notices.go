@@ -24,7 +24,7 @@ const scheduleNoticeKeyPrefix = "schedule-notice/"
 // scheduleAnnouncer e-mails the invitees of cancelled and rescheduled meetings (SPEC H34). It derives the e-mails from
 // the meetings' committed state, so neither a lost request nor a crash can skip them. It is safe for concurrent use.
 type scheduleAnnouncer struct {
-	handler *ReportHandler
+	handler *OfficialHandler
 
 	mu      sync.Mutex
 	handled map[string]engine.Schedule // by meeting ID; saves loading meetings that have not changed

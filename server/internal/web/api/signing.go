@@ -30,9 +30,9 @@ import (
 // SigningHandler adds digital signatures to official documents: from an uploaded file, from a key on the signer's
 // device, or through VGCA SignService.
 type SigningHandler struct {
-	Reports *ReportHandler
-	Auth    *httpx.Authenticator
-	Worker  signing.Worker
+	Official *OfficialHandler
+	Auth     *httpx.Authenticator
+	Worker   signing.Worker
 
 	mu              sync.Mutex
 	attemptByPerson map[meeting.PersonID]*signingAttempt
@@ -92,7 +92,7 @@ func (h *SigningHandler) findAttempt(matches func(meeting.PersonID, *signingAtte
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for person, a := range h.attemptByPerson {
-		if h.Reports.Now().Before(a.expires) && matches(person, a) {
+		if h.Official.Now().Before(a.expires) && matches(person, a) {
 			return a, nil
 		}
 	}
@@ -102,7 +102,7 @@ func (h *SigningHandler) findAttempt(matches func(meeting.PersonID, *signingAtte
 // loadForSigner returns the document that the URL identifies. The caller must be one of its secretaries, chairs or signers,
 // unless it is their own answer to a consultation.
 func (h *SigningHandler) loadForSigner(r httpx.Request) (officialRequest, error) {
-	o, err := h.Reports.loadOfficial(r)
+	o, err := h.Official.loadOfficial(r)
 	if err == nil && !o.viewer.IsSecretary && !o.viewer.IsChair && !slices.ContainsFunc(o.document.Versions, o.viewer.Signs) && o.ref != meeting.AnswerRef {
 		err = httpx.ErrNotAllowed
 	}
@@ -115,8 +115,8 @@ var placeholderFile = official.File{Hash: strings.Repeat("0", 2*sha256.Size), Pa
 // checkCommand returns the refusal that the meeting would give if a file with these signatures were appended now.
 func (h *SigningHandler) checkCommand(o officialRequest, cmd meeting.SignOfficial) error {
 	cmd.OfficialRef, cmd.File = o.ref, placeholderFile
-	actor := meeting.Actor{Person: o.viewer.Person, IsServer: true, Roster: h.Reports.Registry.Roster().State()}
-	_, err := meeting.Decide(o.state, actor, cmd, h.Reports.Registry.Now())
+	actor := meeting.Actor{Person: o.viewer.Person, IsServer: true, Roster: h.Official.Registry.Roster().State()}
+	_, err := meeting.Decide(o.state, actor, cmd, h.Official.Registry.Now())
 	return reportChangeAsOutdated(err)
 }
 
@@ -130,7 +130,7 @@ func reportChangeAsOutdated(err error) error {
 // newAttempt checks that the caller may sign the target now.
 func (h *SigningHandler) newAttempt(o officialRequest, target protocol.SigningTarget) (*signingAttempt, error) {
 	version, _ := o.document.Version(target.Version)
-	a := &signingAttempt{SigningTarget: target, meetingID: o.meetingID, ref: o.ref, number: version.Number, expires: h.Reports.Now().Add(protocol.SigningTimeout)}
+	a := &signingAttempt{SigningTarget: target, meetingID: o.meetingID, ref: o.ref, number: version.Number, expires: h.Official.Now().Add(protocol.SigningTimeout)}
 	return a, h.checkAttempt(o, a)
 }
 
@@ -142,7 +142,7 @@ func (h *SigningHandler) checkAttempt(o officialRequest, a *signingAttempt) erro
 	if err := h.checkCommand(o, a.command(official.Signature{Role: a.Role})); err != nil {
 		return err
 	}
-	if h.Reports.Registry.IsConfidential(a.Hash) { // SignService gets the file, and a signed copy would have no rules
+	if h.Official.Registry.IsConfidential(a.Hash) { // SignService gets the file, and a signed copy would have no rules
 		return &meeting.Refusal{Code: meeting.ConfidentialElsewhere, What: "document"}
 	}
 	return nil
@@ -152,7 +152,7 @@ func (a *signingAttempt) command(signatures ...official.Signature) meeting.SignO
 	return meeting.SignOfficial{Version: a.Version, PreviousHash: a.Hash, Number: a.number, Signatures: signatures}
 }
 
-func (h *ReportHandler) readFile(ctx context.Context, hash string) ([]byte, error) {
+func (h *OfficialHandler) readFile(ctx context.Context, hash string) ([]byte, error) {
 	f, err := h.Documents.Open(ctx, hash)
 	if err != nil {
 		return nil, err
@@ -171,18 +171,18 @@ func (h *SigningHandler) record(ctx context.Context, o officialRequest, a *signi
 	if err := h.checkAttempt(o, a); err != nil {
 		return "", err
 	}
-	current, err := h.Reports.readFile(ctx, a.Hash)
+	current, err := h.Official.readFile(ctx, a.Hash)
 	if err != nil {
 		return "", err
 	}
-	added, err := signing.Verify(ctx, h.Worker, current, signed, h.Reports.Now())
+	added, err := signing.Verify(ctx, h.Worker, current, signed, h.Official.Now())
 	if err != nil {
 		return "", err
 	}
 	if err := h.checkTrust(ctx, added); err != nil {
 		return "", err
 	}
-	signatures, err := signing.AssignRoles(h.Reports.Registry.Roster().State().Certificates, o.ref.Type, version, a.Role, added)
+	signatures, err := signing.AssignRoles(h.Official.Registry.Roster().State().Certificates, o.ref.Type, version, a.Role, added)
 	if unbound, ok := errors.AsType[*signing.UnboundError](err); ok {
 		return "", h.proposeBinding(o.viewer.Person, unbound.Proposal)
 	}
@@ -196,10 +196,10 @@ func (h *SigningHandler) record(ctx context.Context, o officialRequest, a *signi
 	if err := h.checkCommand(o, cmd); err != nil { // stored files are never deleted, so check before storing
 		return "", err
 	}
-	if _, err := h.Reports.Documents.Upload(ctx, "signed.pdf", bytes.NewReader(signed)); err != nil {
+	if _, err := h.Official.Documents.Upload(ctx, "signed.pdf", bytes.NewReader(signed)); err != nil {
 		return "", err
 	}
-	return hash, reportChangeAsOutdated(h.Reports.appendSignedRevision(ctx, o, hash, cmd))
+	return hash, reportChangeAsOutdated(h.Official.appendSignedRevision(ctx, o, hash, cmd))
 }
 
 // checkTrust records whether the room trusts each new signer, and refuses a revoked certificate. It uses the server's
@@ -207,11 +207,11 @@ func (h *SigningHandler) record(ctx context.Context, o officialRequest, a *signi
 func (h *SigningHandler) checkTrust(ctx context.Context, added []signature.Added) error {
 	for i := range added {
 		current := added[i].Signature
-		current.SignedAt, current.Timestamps = h.Reports.Now(), nil
-		if h.Reports.Documents.CheckTrust(ctx, &current); !current.Trusted && !current.RevokedAt.IsZero() {
+		current.SignedAt, current.Timestamps = h.Official.Now(), nil
+		if h.Official.Documents.CheckTrust(ctx, &current); !current.Trusted && !current.RevokedAt.IsZero() {
 			return httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeCertificateRevoked, "")
 		}
-		h.Reports.Documents.CheckTrust(ctx, &added[i].Signature) // for its timestamp
+		h.Official.Documents.CheckTrust(ctx, &added[i].Signature) // for its timestamp
 		added[i].Result = current.Result
 	}
 	return nil
@@ -219,7 +219,7 @@ func (h *SigningHandler) checkTrust(ctx context.Context, added []signature.Added
 
 // requestTimestamp returns a token of the room's timestamp server for a signature.
 func (h *SigningHandler) requestTimestamp(ctx context.Context, signature []byte) ([]byte, error) {
-	_, token, err := h.Reports.Documents.Trust().Timestamp(ctx, signature)
+	_, token, err := h.Official.Documents.Trust().Timestamp(ctx, signature)
 	if err != nil && !errors.Is(err, trust.ErrNoTimestampServer) {
 		h.Auth.Log.Warn("signing without a timestamp", "err", err)
 	}
@@ -257,7 +257,7 @@ func (h *SigningHandler) acceptSignedFile(r httpx.Request) (out protocol.Officia
 	if _, err := h.record(r.Context(), o, &signingAttempt{SigningTarget: target, number: version.Number}, signed); err != nil {
 		return out, err
 	}
-	return h.Reports.serveOfficialStatus(r)
+	return h.Official.serveOfficialStatus(r)
 }
 
 // beginSigning prepares a signature with a key on the caller's device, and returns the first digest.
@@ -275,8 +275,8 @@ func (h *SigningHandler) beginSigning(r httpx.Request) (out protocol.SigningProg
 		return out, err
 	}
 	request := signing.Request{Version: o.document.Latest(), Role: body.Role, Certificates: body.Certificates, Image: body.Image,
-		Time: h.Reports.Now(), Timestamp: h.requestTimestamp}
-	if request.File, err = h.Reports.readFile(r.Context(), a.Hash); err != nil {
+		Time: h.Official.Now(), Timestamp: h.requestTimestamp}
+	if request.File, err = h.Official.readFile(r.Context(), a.Hash); err != nil {
 		return out, err
 	}
 	if a.session, err = signing.Begin(r.Context(), h.Worker, request); err != nil {

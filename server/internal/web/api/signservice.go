@@ -61,7 +61,7 @@ func (h *SigningHandler) authorizeToken(r httpx.Request, tokenOf func(*signingAt
 	if err != nil {
 		return nil, officialRequest{}, err
 	}
-	o, err := h.Reports.findOfficial(r.Context(), caller, a.meetingID, a.ref)
+	o, err := h.Official.findOfficial(r.Context(), caller, a.meetingID, a.ref)
 	return a, o, err
 }
 
@@ -73,7 +73,7 @@ func (h *SigningHandler) serveSignServiceDownload(r httpx.Request) error {
 	if err := h.checkAttempt(o, a); err != nil {
 		return err
 	}
-	file, err := h.Reports.readFile(r.Context(), a.Hash)
+	file, err := h.Official.readFile(r.Context(), a.Hash)
 	if err != nil {
 		return err
 	}

@@ -11,13 +11,13 @@ import (
 
 // StatisticsHandler serves the statistics of meetings as JSON and as files.
 type StatisticsHandler struct {
-	Reports *ReportHandler // supplies the room's settings and limits concurrent rendering
+	Official *OfficialHandler // supplies the room's settings and limits concurrent rendering
 }
 
 // Register adds h's routes.
 func (h *StatisticsHandler) Register(r *httpx.Router) {
 	httpx.Handle(r, protocol.GetStatistics, h.serveStatistics, httpx.Route{Summary: "Get the statistics of a period"})
-	httpx.Handle(r, protocol.ExportStatistics, h.serveReport,
+	httpx.Handle(r, protocol.ExportStatistics, h.serveDraft,
 		httpx.Route{Summary: "Export the statistics of a period", Produces: "xlsx pdf docx"})
 }
 
@@ -29,17 +29,17 @@ func parseStatisticsQuery(r httpx.Request) protocol.StatisticsQuery {
 
 func (h *StatisticsHandler) serveStatistics(r httpx.Request) (protocol.Statistics, error) {
 	r.Writer.Header().Set("Cache-Control", "no-store")
-	return h.Reports.Statistics.Compute(r.Context(), r.Caller.ID(), parseStatisticsQuery(r))
+	return h.Official.Statistics.Compute(r.Context(), r.Caller.ID(), parseStatisticsQuery(r))
 }
 
-// serveReport sends the statistics as a workbook, or as an official report in PDF or DOCX.
-func (h *StatisticsHandler) serveReport(r httpx.Request) error {
+// serveDraft sends the statistics as a workbook, or as an official report in PDF or DOCX.
+func (h *StatisticsHandler) serveDraft(r httpx.Request) error {
 	format, query := r.Query("format"), parseStatisticsQuery(r)
 	if format != "xlsx" && format != "pdf" && format != "docx" {
 		return httpx.NewBadRequestError("format")
 	}
-	office := h.Reports.toMeetingReportData(record.Meeting{Description: meeting.Description{Body: query.Body}})
-	data, err := h.Reports.buildStatistics(r, query, office)
+	office := h.Official.toMeetingData(record.Meeting{Description: meeting.Description{Body: query.Body}})
+	data, err := h.Official.buildStatistics(r, query, office)
 	if err != nil {
 		return err
 	}
@@ -50,10 +50,10 @@ func (h *StatisticsHandler) serveReport(r httpx.Request) error {
 	case "docx":
 		write = data.Document().DOCX
 	}
-	return h.Reports.sendLarge(r, query.FileName(format), write)
+	return h.Official.sendLarge(r, query.FileName(format), write)
 }
 
-func (h *ReportHandler) buildStatistics(r httpx.Request, query protocol.StatisticsQuery, office generator.MeetingData) (generator.Statistics, error) {
+func (h *OfficialHandler) buildStatistics(r httpx.Request, query protocol.StatisticsQuery, office generator.MeetingData) (generator.Statistics, error) {
 	figures, err := h.Statistics.Compute(r.Context(), r.Caller.ID(), query)
 	structure := office.Office.Org
 	return generator.Statistics{Statistics: figures, Office: office, Requester: r.Caller.Person.Honorific.Before(r.Caller.Person.Name),

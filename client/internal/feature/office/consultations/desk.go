@@ -201,7 +201,7 @@ func (d Desk) AddToAgenda(meetingID string, offer Row, done func(error)) {
 		}
 		if err == nil && offer.SummaryHash != "" {
 			err = s.Send(ctx, session.Command(meetingID, meeting.AttachDocument{Item: item, Document: "summary", Title: offer.SummaryTitle, Type: "Báo cáo",
-				Hash: offer.SummaryHash, Name: protocol.ReportFile{Kind: protocol.ReportOpinions}.Name("pdf")}), nil)
+				Hash: offer.SummaryHash, Name: protocol.FileNameParts{Kind: protocol.DraftOpinions}.Name("pdf")}), nil)
 		}
 		if err == nil && offer.NotPassed() > 0 {
 			err = d.referToMeeting(ctx, s, offer.ID, meetingID)

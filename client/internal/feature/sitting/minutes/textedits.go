@@ -66,7 +66,7 @@ func (e *pendingEdit) rebase(p protocol.Passage) {
 // TextEdits merges the server's text of a generated document with the user's unsaved edits, and decides what to send
 // next. It does no I/O and is not safe for concurrent use. At most one request may be in progress at a time.
 type TextEdits struct {
-	text    protocol.ReportText
+	text    protocol.OfficialText
 	pending []*pendingEdit
 }
 
@@ -193,7 +193,7 @@ func (t *TextEdits) Discard(id string) {
 }
 
 // SetServerText takes the server's current text, and marks the unsaved edits that conflict with it.
-func (t *TextEdits) SetServerText(now protocol.ReportText) {
+func (t *TextEdits) SetServerText(now protocol.OfficialText) {
 	t.text = now
 	t.pending = slices.DeleteFunc(t.pending, func(e *pendingEdit) bool {
 		p, exists := now.Passage(e.ID)
@@ -240,7 +240,7 @@ func (e *pendingEdit) change() protocol.PassageChange {
 
 // Acknowledge records that the server stored the change and responded with the given text. Anything typed since the
 // change was sent stays unsaved.
-func (t *TextEdits) Acknowledge(c protocol.PassageChange, now protocol.ReportText) {
+func (t *TextEdits) Acknowledge(c protocol.PassageChange, now protocol.OfficialText) {
 	if e := t.pendingEdit(c.ID); e != nil && e.change() == c {
 		t.Discard(c.ID)
 	} else if e != nil {

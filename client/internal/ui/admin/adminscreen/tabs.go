@@ -64,7 +64,7 @@ func allTabs() tabList {
 		{"bodies", "bodies.title", "bodies.title", administrator, func(s *Screen) view { return s.units.Bodies() }},
 		{"rules", "bodies.title", "rules.title", secretary, func(s *Screen) view { return s.rules.VotingRules() }},
 		{"halls", "admin.halls", "", secretary, func(s *Screen) view { return s.room.Halls() }},
-		{"templates", "admin.documents", "reports.own", secretary, func(s *Screen) view {
+		{"templates", "admin.documents", "official.own", secretary, func(s *Screen) view {
 			return s.withRegister(templates.New(s.host, s.services.Templates, s.links.PickTemplate))
 		}},
 		{"documents", "admin.documents", "issuer.title", administrator, func(s *Screen) view { return s.withRegister(s.units.Issuing()) }},

@@ -29,7 +29,7 @@ type screen struct {
 	host     *pane.Host
 	service  Service
 	pickFile func(onChosen func([]desk.File))
-	all      pane.Remote[protocol.ReportTemplates]
+	all      pane.Remote[protocol.OfficialTemplates]
 	// problem stays in the open panel, because the user needs it while correcting the file in Word.
 	problem string
 }
@@ -42,24 +42,24 @@ func New(h *pane.Host, service Service, pickFile func(onChosen func([]desk.File)
 }
 
 // find returns the office's template for a kind of document, or the zero value.
-func (s *screen) find(kind string) protocol.ReportTemplate {
+func (s *screen) find(kind string) protocol.OfficialTemplate {
 	all := s.all.Value.Templates
-	if at := slices.IndexFunc(all, func(t protocol.ReportTemplate) bool { return t.ReportKind == kind }); at >= 0 {
+	if at := slices.IndexFunc(all, func(t protocol.OfficialTemplate) bool { return t.ReportKind == kind }); at >= 0 {
 		return all[at]
 	}
-	return protocol.ReportTemplate{}
+	return protocol.OfficialTemplate{}
 }
 
 func (s *screen) list() section.Listing {
 	l := section.Listing{Columns: []table.Column{section.Column("issuing.kind", 200, 1), section.Column("desk.column_file", 200, 2),
 		section.Whole("audit.person", 190, 1), section.Column("sign_ins.when", 170, 0)}}
-	for _, kind := range protocol.ReportKinds() {
+	for _, kind := range protocol.TemplateKinds() {
 		t := s.find(kind)
 		file := table.Cell{Text: t.Name}
 		if t.ReportKind == "" && s.all.IsLoaded {
-			file = table.Cell{Text: i18n.T("reports.own_usual"), Color: theme.SecondaryTextColor}
+			file = table.Cell{Text: i18n.T("official.own_usual"), Color: theme.SecondaryTextColor}
 		}
-		l.Rows = append(l.Rows, table.Row{ID: kind, Cells: []table.Cell{{Text: i18n.T("reports.kind." + kind), Color: theme.AccentColor}, file,
+		l.Rows = append(l.Rows, table.Row{ID: kind, Cells: []table.Cell{{Text: i18n.T("official.kind." + kind), Color: theme.AccentColor}, file,
 			{Text: t.UploaderName}, section.TimeCell(t.UploadedAt)}})
 	}
 	return l
@@ -71,13 +71,13 @@ func (s *screen) open(kind string) {
 }
 
 func (s *screen) build(kind string) fyne.CanvasObject {
-	t, chooseKey, actions := s.find(kind), "reports.own_choose", widget.NewWrappingRow(theme.Gap)
+	t, chooseKey, actions := s.find(kind), "official.own_choose", widget.NewWrappingRow(theme.Gap)
 	if s.host.Save != nil {
-		actions.Add(section.Button("reports.own_sample", icons.Download, func() { s.host.Download(protocol.GetSampleTemplate.At(kind), "", s.showResult) }))
+		actions.Add(section.Button("official.own_sample", icons.Download, func() { s.host.Download(protocol.GetSampleTemplate.At(kind), "", s.showResult) }))
 	}
 	if t.ReportKind != "" {
-		chooseKey = "reports.own_replace"
-		actions.Add(section.Button("reports.own_drop", icons.Trash2, func() { s.confirmDeletion(t) }))
+		chooseKey = "official.own_replace"
+		actions.Add(section.Button("official.own_drop", icons.Trash2, func() { s.confirmDeletion(t) }))
 	}
 	choose := widget.NewButton(i18n.T(chooseKey), widget.ButtonFilled, func() {
 		s.pickFile(func(files []desk.File) {
@@ -91,12 +91,12 @@ func (s *screen) build(kind string) fyne.CanvasObject {
 		notices = append(notices, widget.NewBanner(widget.BannerError, s.problem, "", nil))
 	}
 	fields := "{{" + strings.Join(protocol.TemplateFields(kind), "}}, {{") + "}}"
-	return pane.FormLayout(i18n.T("reports.kind."+kind), s.host.Back, pane.FooterWithNotices(widget.DialogButtons(choose), notices...),
-		section.Facts("desk.column_file", t.Name), widget.NewText(i18n.T("reports.own_help"), widget.StyleBody),
-		section.Note(i18n.T("reports.own_fields", fields)), actions)
+	return pane.FormLayout(i18n.T("official.kind."+kind), s.host.Back, pane.FooterWithNotices(widget.DialogButtons(choose), notices...),
+		section.Facts("desk.column_file", t.Name), widget.NewText(i18n.T("official.own_help"), widget.StyleBody),
+		section.Note(i18n.T("official.own_fields", fields)), actions)
 }
 
-func (s *screen) confirmDeletion(t protocol.ReportTemplate) {
+func (s *screen) confirmDeletion(t protocol.OfficialTemplate) {
 	ask := widget.Confirmation{Title: i18n.T("units.delete_ask", t.Name), YesLabel: i18n.T("common.delete"), NoLabel: i18n.T("common.cancel"),
 		Destructive: true}
 	s.host.Confirm(ask, func() { s.host.Send(protocol.DeleteTemplate.At(t.ReportKind).Call, s.showResult) })
@@ -120,11 +120,11 @@ func rejectionText(err error) string {
 	fields, hasUnknownFields := strings.CutPrefix(refused.Detail, protocol.UnknownTemplateFieldsPrefix)
 	switch {
 	case refused.Code == "libreoffice_missing", refused.Code == "sandbox_unavailable":
-		return i18n.T("reports.own_doc")
+		return i18n.T("official.own_doc")
 	case refused.Code != protocol.CodeInvalid:
 		return ""
 	case hasUnknownFields:
-		return i18n.T("reports.own_unknown", fields)
+		return i18n.T("official.own_unknown", fields)
 	}
-	return i18n.T("reports.own_none")
+	return i18n.T("official.own_none")
 }

@@ -19,7 +19,7 @@ type office struct {
 
 func (o *office) SaveTemplate(kind string, file desk.File, done func(error)) {
 	if o.err == nil {
-		o.Templates.Templates = append(o.Templates.Templates, protocol.ReportTemplate{ReportKind: kind, Name: file.Name})
+		o.Templates.Templates = append(o.Templates.Templates, protocol.OfficialTemplate{ReportKind: kind, Name: file.Name})
 	}
 	done(o.err)
 }
@@ -29,19 +29,19 @@ var suite = desktest.Suite[*office](func(f *desktest.Fake) (*office, *pane.Host)
 func openNotice(b desktest.Harness[*office]) {
 	b.Host.Save = b.Fake.Save
 	New(b.Host, b.UI, func(chosen func([]desk.File)) { chosen([]desk.File{{Name: "Mẫu 2027.docx"}}) }).Push(b.Host, "")
-	b.PressCell(i18n.T("reports.kind.notice"), 0)
+	b.PressCell(i18n.T("official.kind.notice"), 0)
 }
 
 func TestTemplateIsSampledUploadedAndDeleted(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b desktest.Harness[*office]) {
 		openNotice(b)
-		if b.PressButton(i18n.T("reports.own_sample")); len(b.Fake.RequestsTo(protocol.GetSampleTemplate)) != 1 || b.Fake.SavedFile == "" {
+		if b.PressButton(i18n.T("official.own_sample")); len(b.Fake.RequestsTo(protocol.GetSampleTemplate)) != 1 || b.Fake.SavedFile == "" {
 			t.Error("the sample is not saved")
 		}
-		if b.PressButton(i18n.T("reports.own_choose")); !b.ShowsText("Mẫu 2027.docx") {
+		if b.PressButton(i18n.T("official.own_choose")); !b.ShowsText("Mẫu 2027.docx") {
 			t.Fatal("the template is not shown")
 		}
-		b.PressButton(i18n.T("reports.own_drop"))
+		b.PressButton(i18n.T("official.own_drop"))
 		b.AssertCalls()
 		b.PressButton(i18n.T("common.delete"))
 		b.AssertCalls("DELETE /v1/templates/notice")
@@ -50,12 +50,12 @@ func TestTemplateIsSampledUploadedAndDeleted(t *testing.T) {
 
 func TestRejectedTemplateIsExplained(t *testing.T) {
 	const fields = "{{tới dự}} {{địa chỉ}}"
-	for key, err := range map[string]*session.Error{"reports.own_unknown": {Code: protocol.CodeInvalid, Detail: protocol.UnknownTemplateFieldsPrefix + fields},
-		"reports.own_doc": {Code: "libreoffice_missing"}, "reports.own_none": {Code: protocol.CodeInvalid, Detail: "template"}} {
+	for key, err := range map[string]*session.Error{"official.own_unknown": {Code: protocol.CodeInvalid, Detail: protocol.UnknownTemplateFieldsPrefix + fields},
+		"official.own_doc": {Code: "libreoffice_missing"}, "official.own_none": {Code: protocol.CodeInvalid, Detail: "template"}} {
 		suite.Run(t, desktest.DraftMeetingView(), func(b desktest.Harness[*office]) {
 			b.UI.err = err
 			openNotice(b)
-			if b.PressButton(i18n.T("reports.own_choose")); !b.ShowsText(i18n.T(key, fields)) {
+			if b.PressButton(i18n.T("official.own_choose")); !b.ShowsText(i18n.T(key, fields)) {
 				t.Errorf("%s is not shown", key)
 			}
 		})

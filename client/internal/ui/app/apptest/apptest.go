@@ -44,7 +44,7 @@ func buildApp(h *screentest.Harness, w fyne.Window, o shell.Options) {
 	}
 	h.Shell, h.OpenAgenda, h.OpenReader, h.OpenSettings = a.Shell, a.Agenda.Open, a.Reader.Open, a.Settings.Open
 	h.ScreenGroups = []any{a, &a.SignIn, &a.Settings, &a.Home, &a.Exports, &a.Signing, &a.Agenda, &a.Attendance, &a.SpeakingScreens,
-		&a.Consultations, &a.Requests, &a.Minutes, &a.Reports, &a.Reader, &a.VersionComparison, &a.Projector, &a.Library, &a.Tasks, &a.Notes}
+		&a.Consultations, &a.Requests, &a.Minutes, &a.Official, &a.Reader, &a.VersionComparison, &a.Projector, &a.Library, &a.Tasks, &a.Notes}
 }
 
 func servicesFromFake(f *screentest.Fake) app.Services {
@@ -59,7 +59,7 @@ func servicesFromFake(f *screentest.Fake) app.Services {
 		SpeakingScreens:   speakscreen.Services{Commands: f, Agenda: f, Speakers: f},
 		Requests:          requestscreen.Services{Commands: f, Agenda: f, Requests: f},
 		Minutes:           minutesscreen.Services{Commands: f, Minutes: f, Conclusions: f},
-		Reports:           officialscreen.Services{Device: f, Commands: f, Agenda: f, Corrections: f, Official: &f.Official},
+		Official:          officialscreen.Services{Device: f, Commands: f, Agenda: f, Corrections: f, Official: &f.Official},
 		Reader:            readerscreen.Services{Commands: f, Agenda: f, Search: f, Changes: f, Reader: f, Chair: f, Ink: f, Requests: f, LoadDocument: f.Document, LoadTaskDocument: f.TaskDocument},
 		VersionComparison: comparescreen.Services{Agenda: f, Reader: f},
 		Exports:           exportscreen.Services{Agenda: f, Exports: f},

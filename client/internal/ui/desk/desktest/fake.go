@@ -37,7 +37,7 @@ type Fake struct {
 	RoomRules        admin.RulesView
 	AuditLog         protocol.AuditLog
 	Backups          protocol.Backups
-	Templates        protocol.ReportTemplates
+	Templates        protocol.OfficialTemplates
 	PersonDevices    []protocol.SignedInDevice
 	RoomDevices      protocol.AllDevices
 	ServerLogResult  protocol.ServerLog

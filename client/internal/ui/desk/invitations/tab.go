@@ -227,10 +227,10 @@ func (inv *Pages) menu() (out []widget.MenuItem) {
 		}
 	}
 	status, mayMail := inv.status.Value, inv.isAvailable() && !inv.isCancelled()
-	for _, format := range [][2]string{{"reports.draft_pdf", ".pdf"}, {"reports.draft_word", ".docx"}} {
+	for _, format := range [][2]string{{"official.draft_pdf", ".pdf"}, {"official.draft_word", ".docx"}} {
 		add(inv.host.Save != nil && inv.document().State != official.Issued, icons.Download, i18n.T(format[0]), func() {
 			inv.recordDocumentCopy()
-			inv.download(protocol.GetReport.At(inv.meeting.ID, protocol.ReportInvitation+format[1]), "")
+			inv.download(protocol.GetOfficialDraft.At(inv.meeting.ID, protocol.DraftInvitation+format[1]), "")
 		})
 	}
 	add(inv.host.Save != nil && !inv.meeting.View.Form.Starts.IsZero(), icons.Calendar, i18n.T("desk.invitation_ics"), func() {

@@ -171,7 +171,7 @@ func TestArchiveFormNamesTheMissingDocuments(t *testing.T) {
 		t.Error("archiving is the next step before the minutes are issued")
 	}
 	s.Tap(i18n.T("export.step_archive"))
-	if s.RunQueuedWork(); !s.ShowsText(i18n.T("export.lacks", i18n.T("reports.kind.minutes"))) {
+	if s.RunQueuedWork(); !s.ShowsText(i18n.T("export.lacks", i18n.T("official.kind.minutes"))) {
 		t.Error("the form does not name the minutes")
 	}
 }

@@ -95,7 +95,7 @@ func (t *tab) attendanceButtons() fyne.CanvasObject {
 func (t *tab) build() fyne.CanvasObject {
 	left := []fyne.CanvasObject{t.buildArchive()}
 	if t.model.WasHeld && t.Shell.Options.SaveFile != nil {
-		left = append(left, titledPanel("reports.kind.attendance", "export.attendance_help", t.attendanceButtons()))
+		left = append(left, titledPanel("official.kind.attendance", "export.attendance_help", t.attendanceButtons()))
 	}
 	left, right := append(left, widget.Column(0)), append(t.meetingSections(!t.model.IsClosed), widget.Column(0))
 	if !t.model.IsClosed {

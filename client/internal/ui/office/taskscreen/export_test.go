@@ -65,9 +65,9 @@ func TestExportTaskList(t *testing.T) {
 	openAssignedTab(s)
 	s.TapInMenu(i18n.T("task.save"))
 	f.RecordedCommands = nil
-	s.Tap(i18n.T("reports.excel"))
+	s.Tap(i18n.T("official.excel"))
 	s.RunQueuedWork()
-	s.Tap(i18n.T("reports.word"))
+	s.Tap(i18n.T("official.word"))
 	s.RunQueuedWork()
 	s.ExpectCommands("GET /v1/tasks?format=xlsx", "GET /v1/tasks?format=docx")
 	if want := []string{"danh-sach-viec.xlsx /v1/tasks?format=xlsx", "danh-sach-viec.docx /v1/tasks?format=docx"}; !slices.Equal(saved, want) {
@@ -75,7 +75,7 @@ func TestExportTaskList(t *testing.T) {
 	}
 	s.TopView().(*taskExportPage).includeClosed = true
 	f.CommandErr = device.NewError("network")
-	s.Tap(i18n.T("reports.pdf"))
+	s.Tap(i18n.T("official.pdf"))
 	s.RunQueuedWork()
 	s.ExpectCommands("GET /v1/tasks?format=pdf&finished=1")
 	if len(saved) != 2 || !s.ShowsText(i18n.Refusal("network")) {

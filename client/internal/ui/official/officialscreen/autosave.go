@@ -45,7 +45,7 @@ type autosaver struct {
 	err         error // of the latest request, if it will be retried
 	revision    int   // increases whenever the passages may have changed
 	cancelTimer func()
-	serverText  protocol.ReportText
+	serverText  protocol.OfficialText
 	// textVersion increases whenever the server's text has changed.
 	textVersion int
 	waiters     []func(saved bool)
@@ -137,14 +137,14 @@ func (s *autosaver) sync() {
 	k := s.key
 	if s.stale {
 		s.busy, s.stale = true, false
-		pane.Fetch(s.area.Shell.Host, protocol.GetReportText.At(k.meetingID, string(k.ref.Type)).ForDocument(k.ref), s.onResponse(s.handleText))
+		pane.Fetch(s.area.Shell.Host, protocol.GetOfficialText.At(k.meetingID, string(k.ref.Type)).ForDocument(k.ref), s.onResponse(s.handleText))
 		return
 	}
 	if c, ok := s.edits.NextChange(); ok {
 		s.busy = true
 		s.saveDraft() // it now records that the change may be on the server
-		pane.Fetch(s.area.Shell.Host, protocol.EditReportText.With(c, k.meetingID, string(k.ref.Type)).ForDocument(k.ref),
-			s.onResponse(func(t protocol.ReportText, err error) { s.handleSave(c, t, err) }))
+		pane.Fetch(s.area.Shell.Host, protocol.EditOfficialText.With(c, k.meetingID, string(k.ref.Type)).ForDocument(k.ref),
+			s.onResponse(func(t protocol.OfficialText, err error) { s.handleSave(c, t, err) }))
 		return
 	}
 	s.notifyWaiters()
@@ -157,8 +157,8 @@ func (s *autosaver) sync() {
 }
 
 // onResponse returns a callback that runs handle, unless the user has signed out.
-func (s *autosaver) onResponse(handle func(protocol.ReportText, error)) func(protocol.ReportText, error) {
-	return func(t protocol.ReportText, err error) {
+func (s *autosaver) onResponse(handle func(protocol.OfficialText, error)) func(protocol.OfficialText, error) {
+	return func(t protocol.OfficialText, err error) {
 		if s.busy = false; s.isActive() {
 			if err == nil && !reflect.DeepEqual(t, s.serverText) {
 				s.serverText = t
@@ -171,7 +171,7 @@ func (s *autosaver) onResponse(handle func(protocol.ReportText, error)) func(pro
 	}
 }
 
-func (s *autosaver) handleText(t protocol.ReportText, err error) {
+func (s *autosaver) handleText(t protocol.OfficialText, err error) {
 	if s.err = err; err != nil {
 		s.retryLater()
 		return
@@ -181,7 +181,7 @@ func (s *autosaver) handleText(t protocol.ReportText, err error) {
 	s.sync()
 }
 
-func (s *autosaver) handleSave(c protocol.PassageChange, t protocol.ReportText, err error) {
+func (s *autosaver) handleSave(c protocol.PassageChange, t protocol.OfficialText, err error) {
 	s.err = nil
 	switch code := device.ErrorCode(err); meeting.Code(code) {
 	case "":

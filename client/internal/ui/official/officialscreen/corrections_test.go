@@ -81,8 +81,8 @@ func TestCorrectAttendanceFromEditor(t *testing.T) {
 	s.ExpectCommands(meeting.CorrectAttendance{Person: "ngan", Sitting: 1, As: attendance.Absent, Excuse: "Ốm", Reason: "Nhầm"},
 		meeting.CorrectAttendance{Person: "ngan", Sitting: 1, As: attendance.Present, Spans: []attendance.Span{span}, Reason: "Nhầm"})
 
-	f.ReportText = fakeWithMinutesText().ReportText
-	f.ReportText.Passages[3].Text = "Sau đính chính"
+	f.OfficialText = fakeWithMinutesText().OfficialText
+	f.OfficialText.Passages[3].Text = "Sau đính chính"
 	s.Pop()
 	s.RunQueuedWork()
 	if !s.ShowsText("Sau đính chính") {

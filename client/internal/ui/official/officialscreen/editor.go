@@ -72,7 +72,7 @@ func (v *editor) build() fyne.CanvasObject {
 	switch {
 	case !v.saver.loaded && v.saver.err != nil:
 		retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, v.saver.reload).WithIcon(icons.RefreshCw)
-		return pane.ScrollColumn(widget.EmptyState(icons.CloudOff, i18n.T("reports.text_failed"), i18n.ErrorMessage(v.saver.err), retry), v.notices)
+		return pane.ScrollColumn(widget.EmptyState(icons.CloudOff, i18n.T("official.text_failed"), i18n.ErrorMessage(v.saver.err), retry), v.notices)
 	case !v.saver.loaded:
 		return pane.ScrollColumn(widget.NewText(i18n.T("common.loading"), widget.StyleSecondary), v.notices)
 	}
@@ -143,7 +143,7 @@ func (v *editor) statusText() string {
 	case v.hasSaved:
 		return i18n.T("editor.saved")
 	}
-	return i18n.T("reports.tap")
+	return i18n.T("official.tap")
 }
 
 // showNextToReview scrolls to the first passage below the viewport that needs a choice, or else to the first of all.

@@ -38,7 +38,7 @@ func fakeWithMinutesText() *screentest.Fake {
 	for i := range all {
 		all[i].ETag = "m-" + all[i].ID
 	}
-	f.ReportText = protocol.ReportText{Passages: all, PassagesWithDeletedSource: []protocol.Passage{{ID: "lost", Style: "blank", Text: "Thống nhất chủ trương.", By: "Trần Thu Vân", At: screentest.SampleMeetingTime}}, MayEdit: true}
+	f.OfficialText = protocol.OfficialText{Passages: all, PassagesWithDeletedSource: []protocol.Passage{{ID: "lost", Style: "blank", Text: "Thống nhất chủ trương.", By: "Trần Thu Vân", At: screentest.SampleMeetingTime}}, MayEdit: true}
 	return f
 }
 
@@ -58,14 +58,14 @@ const chairText = "Chủ tọa: Nguyễn Văn Minh, Chủ tịch."
 // textServer stores edits as the server does, and can lose requests or responses.
 type textServer struct {
 	pane.Sender
-	text                 protocol.ReportText
+	text                 protocol.OfficialText
 	offline, dropReplies bool
 	changes              int
 }
 
 var errNetwork = device.NewError("network")
 
-func (r *textServer) snapshot() protocol.ReportText {
+func (r *textServer) snapshot() protocol.OfficialText {
 	out := r.text
 	out.Passages = slices.Clone(out.Passages)
 	return out
@@ -74,9 +74,9 @@ func (r *textServer) snapshot() protocol.ReportText {
 func (r *textServer) Send(call protocol.Call, reply any, done func(error)) {
 	request := uitest.Request{Call: call, Reply: reply, Done: done}
 	switch {
-	case request.Is(protocol.EditReportText):
-		r.edit(call.Body.(protocol.PassageChange), func(t protocol.ReportText, err error) { request.Respond(t, err) })
-	case !request.Is(protocol.GetReportText):
+	case request.Is(protocol.EditOfficialText):
+		r.edit(call.Body.(protocol.PassageChange), func(t protocol.OfficialText, err error) { request.Respond(t, err) })
+	case !request.Is(protocol.GetOfficialText):
 		r.Sender.Send(call, reply, done)
 	case r.offline:
 		done(errNetwork)
@@ -85,22 +85,22 @@ func (r *textServer) Send(call protocol.Call, reply any, done func(error)) {
 	}
 }
 
-func (r *textServer) edit(c protocol.PassageChange, done func(protocol.ReportText, error)) {
+func (r *textServer) edit(c protocol.PassageChange, done func(protocol.OfficialText, error)) {
 	p, exists := r.text.Passage(c.ID)
 	switch {
 	case r.offline:
-		done(protocol.ReportText{}, errNetwork)
+		done(protocol.OfficialText{}, errNetwork)
 		return
 	case !exists:
 		r.text.PassagesWithDeletedSource = nil
 	case p.ETag != c.ETag:
-		done(protocol.ReportText{}, device.NewError("changed_since_read"))
+		done(protocol.OfficialText{}, device.NewError("changed_since_read"))
 		return
 	default:
 		r.store(c)
 	}
 	if r.dropReplies {
-		done(protocol.ReportText{}, errNetwork)
+		done(protocol.OfficialText{}, errNetwork)
 		return
 	}
 	done(r.snapshot(), nil)
@@ -134,7 +134,7 @@ type editorFixture struct {
 func newEditorFixture(t *testing.T, f *screentest.Fake) *editorFixture {
 	s := &editorFixture{Harness: screentest.New(t, f, screentest.VietnameseOptions(1), fyne.NewSize(1280, 1600))}
 	a := screensUnderTest(s.Harness)
-	s.server = &textServer{Sender: f, text: f.ReportText}
+	s.server = &textServer{Sender: f, text: f.OfficialText}
 	a.Shell.Host.Server = s.server
 	openReports(s.Harness)
 	a.afterFunc = func(_ time.Duration, f func()) func() {
@@ -213,16 +213,16 @@ func TestTypingSurvivesAutosaveBetweenKeystrokes(t *testing.T) {
 func TestAddOmitAndRevertPassages(t *testing.T) {
 	s := newEditorFixture(t, fakeWithMinutesText())
 	tapPassage(s.Harness, chairText)
-	s.tap("reports.leave_out")
+	s.tap("official.leave_out")
 	s.wantStored("chair", "")
 	s.tap("editor.revert")
 	s.wantStored("chair", chairText)
 	s.pressKey(fyne.KeyDown)
-	s.tap("reports.add")
+	s.tap("official.add")
 	s.TypeText("Đoạn thêm.")
 	s.pressKey(fyne.KeyDown)
 	s.TypeText("A. ")
-	s.tap("reports.forget")
+	s.tap("official.forget")
 	s.fireTimer()
 	s.wantStored("h+", "Đoạn thêm.")
 	s.fireTimer()
@@ -243,7 +243,7 @@ func TestEditsSurviveBadNetworkLeavingAndRestart(t *testing.T) {
 	s.fireTimer()
 	s.wantShown(i18n.T("editor.kept"))
 	s.Fake.RecordedCommands = nil
-	choose(s.Harness, "reports.draft_pdf")
+	choose(s.Harness, "official.draft_pdf")
 	s.ExpectCommands() // the file would lack the edit
 	s.Pop()
 	s.RunQueuedWork()
@@ -263,9 +263,9 @@ func TestEditsSurviveBadNetworkLeavingAndRestart(t *testing.T) {
 }
 
 func TestConcurrentEditKeepsBothTextsUntilUserChooses(t *testing.T) {
-	for choice, want := range map[string]string{"editor.keep": chairText + " Một", "reports.undo": "Chủ tọa: người khác."} {
+	for choice, want := range map[string]string{"editor.keep": chairText + " Một", "official.undo": "Chủ tọa: người khác."} {
 		f := fakeWithMinutesText()
-		f.ReportText.Passages[5].SourceChanged = false
+		f.OfficialText.Passages[5].SourceChanged = false
 		s := newEditorFixture(t, f)
 		tapPassage(s.Harness, chairText)
 		s.TypeText(" Một")
@@ -285,7 +285,7 @@ func TestConcurrentEditKeepsBothTextsUntilUserChooses(t *testing.T) {
 
 func TestChangedFactNeedsExplicitChoice(t *testing.T) {
 	const generated = "Địa điểm: Phòng họp số 2, trụ sở Ủy ban nhân dân thành phố."
-	for choice, want := range map[string]string{"editor.keep": "Địa điểm: Phòng khánh tiết. A", "reports.undo": generated} {
+	for choice, want := range map[string]string{"editor.keep": "Địa điểm: Phòng khánh tiết. A", "official.undo": generated} {
 		s := newEditorFixture(t, fakeWithMinutesText())
 		tapPassage(s.Harness, "Địa điểm: Phòng khánh tiết.")
 		s.TypeText(" A")
@@ -301,9 +301,9 @@ func TestChangedFactNeedsExplicitChoice(t *testing.T) {
 
 func fakeWithLongMinutes() *screentest.Fake {
 	f := fakeWithMinutesText()
-	f.ReportText.Passages[5].SourceChanged = false
+	f.OfficialText.Passages[5].SourceChanged = false
 	for i := range 500 {
-		f.ReportText.Passages = slices.Insert(f.ReportText.Passages, 12+i, protocol.Passage{ID: fmt.Sprint(i), Style: "text", CanAppend: true,
+		f.OfficialText.Passages = slices.Insert(f.OfficialText.Passages, 12+i, protocol.Passage{ID: fmt.Sprint(i), Style: "text", CanAppend: true,
 			Text: fmt.Sprint("Đoạn ", i, ": ", strings.Repeat("Đề nghị làm rõ nguồn vốn của dự án. ", 1+i%6))})
 	}
 	return f

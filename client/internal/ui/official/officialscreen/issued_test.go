@@ -12,7 +12,7 @@ func TestIssuedDocumentIsOneStepFromItsList(t *testing.T) {
 	f.Official.Entries = []officialdocs.InboxEntry{{Row: f.Official.Rows("m")[0]}}
 	f.MeetingsView.CanCreate = false
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	press(s, "place.documents", "reports.kind.minutes")
+	press(s, "place.documents", "official.kind.minutes")
 	s.ExpectCommands("open m")
 	s.GoBack()
 	s.ExpectCommands("leave m")

@@ -329,7 +329,7 @@ func TestApprovingAsksFirst(t *testing.T) {
 	s := startOnMinutes(t, fakeAfter(chairID, submitted))
 	press(s, "issuing.approve")
 	isExplained := slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(e uitest.Element) bool {
-		return strings.Contains(e.Text, i18n.T("issuing.approve_help")) && strings.Contains(e.Text, i18n.T("reports.kind.minutes"))
+		return strings.Contains(e.Text, i18n.T("issuing.approve_help")) && strings.Contains(e.Text, i18n.T("official.kind.minutes"))
 	})
 	if !isExplained {
 		t.Error("no dialog says what will be frozen")
@@ -383,7 +383,7 @@ func TestMemberCommentsByTheDeadline(t *testing.T) {
 
 func TestSubmissionWaitsForUnsavedEdits(t *testing.T) {
 	f := fakeAfter(secretaryID)()
-	f.ReportText = fakeWithMinutesText().ReportText
+	f.OfficialText = fakeWithMinutesText().OfficialText
 	s := newEditorFixture(t, f)
 	tapPassage(s.Harness, chairText)
 	s.server.offline = true
@@ -430,7 +430,7 @@ func TestMemberDownloadsTheInvitationThatWasNotIssued(t *testing.T) {
 	s.OpenAgenda("m")
 	s.TopView().(*agendascreen.Page).ShowTab(agendascreen.TabDocuments)
 	f.RecordedCommands = nil
-	press(s, "reports.kind.invitation")
+	press(s, "official.kind.invitation")
 	s.ExpectCommands("GET /v1/meetings/m/reports/invitation.pdf")
 }
 

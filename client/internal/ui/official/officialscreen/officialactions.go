@@ -29,7 +29,7 @@ type actionButton struct {
 }
 
 var actionButtons = map[officialdocs.Action]actionButton{
-	officialdocs.ActionEdit:             {"reports.open", icons.Pencil, (*document).edit, false},
+	officialdocs.ActionEdit:             {"official.open", icons.Pencil, (*document).edit, false},
 	officialdocs.ActionSubmit:           {"issuing.submit", icons.Send, (*document).submit, true},
 	officialdocs.ActionRequestComments:  {"issuing.request_comments", icons.Users, (*document).requestComments, true},
 	officialdocs.ActionComment:          {"issuing.comment", icons.Pencil, (*document).openCommentForm, false},
@@ -116,14 +116,14 @@ func (v *document) fileActions() (out []widget.MenuItem) {
 		return nil
 	}
 	add := func(labelKey, format string, usesTemplate bool) {
-		request := protocol.GetReport.At(v.meetingID, string(v.ref.Type)+"."+format).ForDocument(v.ref).Flag("custom_template", usesTemplate)
+		request := protocol.GetOfficialDraft.At(v.meetingID, string(v.ref.Type)+"."+format).ForDocument(v.ref).Flag("custom_template", usesTemplate)
 		out = append(out, widget.MenuItem{Icon: icons.Download, Label: i18n.T(labelKey), Run: func() {
 			v.afterSaving(func() { v.Shell.Download(request, "") })
 		}})
 	}
-	add("reports.draft_pdf", "pdf", false)
-	if add("reports.draft_word", "docx", false); m.HasTemplate && m.Ref.Key == "" {
-		add("reports.word_own", "docx", true)
+	add("official.draft_pdf", "pdf", false)
+	if add("official.draft_word", "docx", false); m.HasTemplate && m.Ref.Key == "" {
+		add("official.word_own", "docx", true)
 	}
 	return out
 }

@@ -129,7 +129,7 @@ func (o *openPassage) update(p minutes.Passage) {
 	o.content = o.field
 	if p.Style == "table" {
 		o.content = widget.NewPanel(widget.Column(8, widget.NewText(tableText(cmp.Or(p.Text, p.GeneratedText)), widget.StyleBody),
-			widget.NewText(i18n.T("reports.table"), widget.StyleSecondary)))
+			widget.NewText(i18n.T("official.table"), widget.StyleSecondary)))
 	} else if !p.Matches(o.field.Text()) {
 		o.setText(p.Text)
 	}
@@ -174,14 +174,14 @@ func (v *editor) buildPassage(p minutes.Passage) fyne.CanvasObject {
 	}
 	switch {
 	case p.Edited && p.Text == "" && p.GeneratedText != "":
-		text, style, note = p.GeneratedText, style.Colored(theme.SecondaryTextColor), i18n.T("reports.left_out")
+		text, style, note = p.GeneratedText, style.Colored(theme.SecondaryTextColor), i18n.T("official.left_out")
 	case p.Edited && p.At.IsZero():
 		note = i18n.T("editor.edited")
 	case p.Edited:
-		note = i18n.T("reports.changed", cmp.Or(p.By, "?"), datefmt.Time(p.At.Local()), datefmt.Date(p.At.Local()))
+		note = i18n.T("official.changed", cmp.Or(p.By, "?"), datefmt.Time(p.At.Local()), datefmt.Date(p.At.Local()))
 	}
 	if figures := p.ChangedFigures(); p.Edited && len(figures) > 0 {
-		note += ". " + i18n.T("reports.changed_figures", strings.Join(figures, ", "))
+		note += ". " + i18n.T("official.changed_figures", strings.Join(figures, ", "))
 	}
 	if p.Style == "table" {
 		text = tableText(text)
@@ -214,16 +214,16 @@ func (v *editor) buildControls(p minutes.Passage) fyne.CanvasObject {
 	edits := v.saver.edits
 	var buttons []fyne.CanvasObject
 	if p.CanAppend {
-		buttons = append(buttons, widget.NewButton(i18n.T("reports.add"), widget.ButtonTinted, func() { v.appendAfter(p) }).WithIcon(icons.Plus))
+		buttons = append(buttons, widget.NewButton(i18n.T("official.add"), widget.ButtonTinted, func() { v.appendAfter(p) }).WithIcon(icons.Plus))
 	}
 	if p.Edited && !p.IsAppended() && !p.NeedsReview() {
 		buttons = append(buttons, v.editButton("editor.revert", p.ID, edits.Revert).WithIcon(icons.Undo2))
 	}
 	if p.Text != "" {
-		buttons = append(buttons, v.editButton("reports.leave_out", p.ID, func(id string) { edits.SetText(id, "") }).WithIcon(icons.Trash2))
+		buttons = append(buttons, v.editButton("official.leave_out", p.ID, func(id string) { edits.SetText(id, "") }).WithIcon(icons.Trash2))
 	}
 	if figures := strings.Join(p.ChangedFigures(), ", "); figures != "" && !p.NeedsReview() {
-		return widget.Column(8, widget.NewBanner(widget.BannerNotice, i18n.T("reports.changed_figures", figures), "", nil), widget.NewWrappingRow(8, buttons...))
+		return widget.Column(8, widget.NewBanner(widget.BannerNotice, i18n.T("official.changed_figures", figures), "", nil), widget.NewWrappingRow(8, buttons...))
 	} else if !p.NeedsReview() {
 		return widget.NewWrappingRow(8, buttons...)
 	}
@@ -240,17 +240,17 @@ func (v *editor) buildReview(p minutes.Passage) fyne.CanvasObject {
 	switch {
 	case p.Orphaned:
 		copyText := widget.NewButton(i18n.T("editor.copy"), widget.ButtonTinted, func() { input.CopyText(p.Text) }).WithIcon(icons.Copy)
-		return panel(i18n.T("editor.orphaned"), p.Text, copyText, v.editButton("reports.forget", p.ID, edits.Revert).WithIcon(icons.Trash2))
+		return panel(i18n.T("editor.orphaned"), p.Text, copyText, v.editButton("official.forget", p.ID, edits.Revert).WithIcon(icons.Trash2))
 	case p.Conflict:
-		caption := i18n.T("reports.source_news")
+		caption := i18n.T("official.source_news")
 		if !p.At.IsZero() {
-			caption = i18n.T("reports.quicker", cmp.Or(p.By, "?"))
+			caption = i18n.T("official.quicker", cmp.Or(p.By, "?"))
 		}
-		return panel(caption, cmp.Or(p.ServerText, i18n.T("reports.left_out")), v.editButton("reports.undo", p.ID, edits.Discard), v.editButton("editor.keep", p.ID, edits.KeepMine))
+		return panel(caption, cmp.Or(p.ServerText, i18n.T("official.left_out")), v.editButton("official.undo", p.ID, edits.Discard), v.editButton("editor.keep", p.ID, edits.KeepMine))
 	case p.ErrorCode != "":
 		return panel(i18n.T("editor.refused"), i18n.Refusal(p.ErrorCode), v.editButton("common.retry", p.ID, edits.KeepMine), v.editButton("editor.discard", p.ID, edits.Discard))
 	}
-	return panel(i18n.T("reports.source_news"), p.GeneratedText, v.editButton("reports.undo", p.ID, edits.Revert), v.editButton("editor.keep", p.ID, edits.KeepMine))
+	return panel(i18n.T("official.source_news"), p.GeneratedText, v.editButton("official.undo", p.ID, edits.Revert), v.editButton("editor.keep", p.ID, edits.KeepMine))
 }
 
 // tableText separates a table's cells with dots instead of em spaces, which are lost when a line wraps.

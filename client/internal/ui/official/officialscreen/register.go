@@ -192,7 +192,7 @@ func (r registerRow) cells() []table.Cell {
 		state.Chip = widget.ChipWaiting
 	}
 	date := table.Cell{Text: datefmt.Date(r.Date), SortKey: table.TimeKey(r.Date)}
-	return []table.Cell{{Text: r.Number}, date, {Text: i18n.T("reports.kind." + string(r.Ref.Type))}, subject, {Text: r.issuer}, state}
+	return []table.Cell{{Text: r.Number}, date, {Text: i18n.T("official.kind." + string(r.Ref.Type))}, subject, {Text: r.issuer}, state}
 }
 
 func (v *registerPage) open(id string) {

@@ -37,9 +37,9 @@ func (a *Area) MeetingSection(m agenda.MeetingView) display.Section {
 			out = append(out, widget.NewCard(documentCard(r), func() { a.OpenOfficial(r.Meeting, r.Ref, 0) }))
 		}
 		if offersInvitation { // many offices send it without issuing it here
-			data := widget.CardData{Badge: widget.Badge{Icon: icons.Download}, Title: i18n.T("reports.kind.invitation"), Subtitle: i18n.T("issuing.download")}
+			data := widget.CardData{Badge: widget.Badge{Icon: icons.Download}, Title: i18n.T("official.kind.invitation"), Subtitle: i18n.T("issuing.download")}
 			out = append(out, widget.NewCard(data, func() {
-				a.Shell.Download(protocol.GetReport.At(m.ID, protocol.ReportInvitation+".pdf"), "")
+				a.Shell.Download(protocol.GetOfficialDraft.At(m.ID, protocol.DraftInvitation+".pdf"), "")
 			}))
 		}
 		return out

@@ -100,7 +100,7 @@ func (a *Area) addOwnText(meetingID string) {
 func (a *Area) openOwnTextForm(meetingID string, file session.UploadFile) {
 	var kinds []input.MenuOption
 	for _, kind := range official.AddableKinds() {
-		kinds = append(kinds, input.MenuOption{Label: i18n.T("reports.kind." + string(kind))})
+		kinds = append(kinds, input.MenuOption{Label: i18n.T("official.kind." + string(kind))})
 	}
 	m, items, audiences := a.Agenda.Meeting(meetingID), []meeting.ItemID{""}, []input.MenuOption{{Label: i18n.T("issuing.whole_meeting")}}
 	for _, i := range m.Items {

@@ -237,7 +237,7 @@ func (t *tab) buildPicker() fyne.CanvasObject {
 	rows := t.rows
 	options := make([]input.MenuOption, len(rows))
 	for i, r := range rows {
-		kind := i18n.T("reports.kind." + string(r.Ref.Type))
+		kind := i18n.T("official.kind." + string(r.Ref.Type))
 		state, _ := listState(r)
 		options[i] = input.MenuOption{Label: kind, Detail: i18n.JoinWithDots(state, r.Subject, r.ItemTitle)}
 		if r.ItemNumber != "" {

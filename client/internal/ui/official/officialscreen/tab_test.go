@@ -29,8 +29,8 @@ func fakeDrafting(stages ...stage) func() *screentest.Fake {
 	return func() *screentest.Fake {
 		f := fakeAfter(secretaryID, stages...)()
 		f.MeetingView.PhaseTranslationKey, f.MeetingView.BodyName = "meetings.closed", "Ủy ban nhân dân xã"
-		f.ReportText = fakeWithMinutesText().ReportText
-		f.ReportText.PassagesWithDeletedSource, f.ReportText.Passages[5].SourceChanged = nil, false
+		f.OfficialText = fakeWithMinutesText().OfficialText
+		f.OfficialText.PassagesWithDeletedSource, f.OfficialText.Passages[5].SourceChanged = nil, false
 		return f
 	}
 }
@@ -144,7 +144,7 @@ func TestNoticePointsToTasksThatAreNotAssigned(t *testing.T) {
 	if s.ShowsText(reminder) {
 		t.Error("the minutes show the reminder")
 	}
-	press(s, "reports.kind.notice")
+	press(s, "official.kind.notice")
 	expectText(s, reminder)
 	f.SuggestedDrafts = nil
 	if s.Update(); s.ShowsText(reminder) {
@@ -157,7 +157,7 @@ func TestInvitationIsSubmittedFromTheTabBeforeTheSitting(t *testing.T) {
 	f.MeetingView.Phase, f.Official.State.Phase = meeting.Published, meeting.Published
 	s := startOnTab(t, f)
 	invitation := meeting.OfficialRef{Type: official.Invitation}
-	press(s, "reports.kind.minutes")
+	press(s, "official.kind.minutes")
 	expectText(s, i18n.T("editor.not_held"))
 	screensUnderTest(s).OpenOfficial("m", invitation, 0)
 	if pressNext(s, i18n.T("issuing.submit")); f.Official.State.OfficialDocument(invitation).Latest().State != official.Submitted || len(s.Views()) != 2 {
@@ -167,7 +167,7 @@ func TestInvitationIsSubmittedFromTheTabBeforeTheSitting(t *testing.T) {
 
 func TestOutdatedSubmissionDoesNotMoveTheTypist(t *testing.T) {
 	s := newEditorFixture(t, fakeDrafting(submitted)())
-	s.tap("reports.kind.minutes")
+	s.tap("official.kind.minutes")
 	tapPassage(s.Harness, chairText)
 	field, driver := s.editor().open.field, fyne.CurrentApp().Driver()
 	at := driver.AbsolutePositionForObject(field)
@@ -196,8 +196,8 @@ func TestTabShowsTheReturnedFileWithItsMarks(t *testing.T) {
 func TestDocumentWithoutATabIsEditedOnItsOwnPage(t *testing.T) {
 	s := startOnMinutes(t, fakeDrafting())
 	screensUnderTest(s).afterFunc = func(time.Duration, func()) func() { return func() {} }
-	press(s, "reports.open")
-	if expectText(s, chairText); len(s.Fake.Official.DraftRequests) == 0 || s.ShowsText(i18n.T("reports.kind.notice")) {
+	press(s, "official.open")
+	if expectText(s, chairText); len(s.Fake.Official.DraftRequests) == 0 || s.ShowsText(i18n.T("official.kind.notice")) {
 		t.Error("want the preview, and no other document")
 	}
 	if press(s, "issuing.submit"); latestMinutes(s).State != official.Submitted {
@@ -243,6 +243,6 @@ func TestNoticeWarnsOfATaskFromAnEarlierConclusion(t *testing.T) {
 	f := fakeDrafting()()
 	f.MayAssign, f.ItemWithOutdatedTasks = true, f.MeetingView.Items[0].ID
 	s := startOnTab(t, f)
-	press(s, "reports.kind.notice")
+	press(s, "official.kind.notice")
 	expectText(s, i18n.T("issuing.outdated_tasks", "1"))
 }

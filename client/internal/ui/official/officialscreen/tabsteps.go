@@ -71,7 +71,7 @@ func (t *tab) NextStep() pane.Step {
 		return pane.Step{}
 	}
 	r := rows[at]
-	kind := i18n.T("reports.kind." + string(r.Ref.Type))
+	kind := i18n.T("official.kind." + string(r.Ref.Type))
 	if !r.Step.NeedsAction() {
 		if r.Ref.Item != "" {
 			kind = i18n.T("issuing.of_item_number", kind, r.ItemNumber)

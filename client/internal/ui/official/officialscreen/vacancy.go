@@ -19,7 +19,7 @@ var vacancyTextKeys = map[meeting.Role]struct{ problem, effect string }{
 }
 
 func vacancyText(v officialdocs.Vacancy) string {
-	name := i18n.T("reports.kind." + string(v.Ref.Type))
+	name := i18n.T("official.kind." + string(v.Ref.Type))
 	if v.ItemNumber != "" {
 		name = i18n.JoinWithDots(name, i18n.T("agenda.item", v.ItemNumber))
 	}

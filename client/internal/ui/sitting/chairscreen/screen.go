@@ -24,10 +24,10 @@ import (
 
 // Links opens the screens of other packages.
 type Links struct {
-	OpenAttendance func(meetingID string)
-	OpenReports    func(meetingID string)
-	OpenConclusion func(meetingID string, item meeting.ItemID)
-	OpenDocument   func(meetingID string, document agenda.DocumentRow)
+	OpenAttendance  func(meetingID string)
+	OpenOfficialTab func(meetingID string)
+	OpenConclusion  func(meetingID string, item meeting.ItemID)
+	OpenDocument    func(meetingID string, document agenda.DocumentRow)
 }
 
 // Screen is the console for one meeting. It implements readerscreen.Console. Use it only on the main goroutine.
@@ -87,7 +87,7 @@ func (s *Screen) Refresh() bool {
 	s.footer.refresh()
 	s.panel.refresh()
 	icon, title, help := s.placeholderContent()
-	s.placeholder.RebuildIfChanged([]any{title, help}, func() fyne.CanvasObject { return widget.EmptyState(icon, title, help, s.reportsButton()) })
+	s.placeholder.RebuildIfChanged([]any{title, help}, func() fyne.CanvasObject { return widget.EmptyState(icon, title, help, s.officialTabButton()) })
 	if s.view.Status.ConnState == session.ConnLive || s.shell.IsBallotOpen() { // the ballot has its own notice
 		s.shell.HideToastWithText(i18n.T("chair.offline"))
 	}
@@ -95,12 +95,12 @@ func (s *Screen) Refresh() bool {
 	return !s.view.Exists || s.view.IsChair
 }
 
-// reportsButton returns the next step after the close of the meeting, or nil.
-func (s *Screen) reportsButton() *widget.Button {
+// officialTabButton returns the next step after the close of the meeting, or nil.
+func (s *Screen) officialTabButton() *widget.Button {
 	if s.view.Phase != meeting.Closed || s.view.CancellationReason != "" || s.shell.Options.SaveFile == nil {
 		return nil
 	}
-	return widget.NewButton(i18n.T("reports.title"), widget.ButtonFilled, func() { s.links.OpenReports(s.meetingID) })
+	return widget.NewButton(i18n.T("official.title"), widget.ButtonFilled, func() { s.links.OpenOfficialTab(s.meetingID) })
 }
 
 // Frame implements readerscreen.Console.

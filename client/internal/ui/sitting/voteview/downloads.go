@@ -42,7 +42,7 @@ func (c *ChairPanel) addDownloadButtons(vote votes.VoteRow, add func(enabled boo
 	saves := vote.Result != nil && c.saveFile != nil
 	protocolAs := func(format string) func() {
 		return func() {
-			c.actions.Download(protocol.GetVoteReport.At(vote.Args()...).Query("format", format), c.saveDownload)
+			c.actions.Download(protocol.GetVoteRecord.At(vote.Args()...).Query("format", format), c.saveDownload)
 		}
 	}
 	opinionsAs := func(format string) func() {

@@ -46,10 +46,10 @@ func buildResult(result votes.VoteResult, largeText, onProjector bool) []fyne.Ca
 // uncountedBallots returns a line each for the blank and for the invalid ballots, if there are any.
 func uncountedBallots(result votes.VoteResult) (lines []string) {
 	if result.BlankCount > 0 {
-		lines = append(lines, i18n.T("vote.paper.blank")+": "+strconv.Itoa(result.BlankCount))
+		lines = append(lines, i18n.T("vote.record.blank")+": "+strconv.Itoa(result.BlankCount))
 	}
 	if result.InvalidCount > 0 {
-		lines = append(lines, i18n.T("vote.paper.invalid")+": "+strconv.Itoa(result.InvalidCount))
+		lines = append(lines, i18n.T("vote.record.invalid")+": "+strconv.Itoa(result.InvalidCount))
 	}
 	return lines
 }

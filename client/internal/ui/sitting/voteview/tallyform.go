@@ -164,17 +164,17 @@ func (f *form) createFields() {
 		}
 	}
 	if f.view.Method != poll.Approve || f.view.Mode == poll.Secret {
-		f.ballotsCastField = f.newCountField(i18n.T("vote.paper.cast"), before.Cast)
+		f.ballotsCastField = f.newCountField(i18n.T("vote.record.cast"), before.Cast)
 		f.ballotsCastField.SetHelp(i18n.T("vote.figures.cast_help"))
-		f.invalidField = f.newCountField(i18n.T("vote.paper.invalid"), before.Invalid)
+		f.invalidField = f.newCountField(i18n.T("vote.record.invalid"), before.Invalid)
 	}
 	if f.view.Mode == poll.Secret {
-		if f.issuedField = f.newCountField(i18n.T("vote.paper.issued"), before.Issued); before.Issued == 0 {
+		if f.issuedField = f.newCountField(i18n.T("vote.record.issued"), before.Issued); before.Issued == 0 {
 			f.issuedField.SetText("")
 		}
 		f.blankText = widget.NewText("", widget.StyleStrong)
 		if f.view.MaxSelectedOptions > 1 || f.view.Method == poll.Grade {
-			f.blankField = f.newCountField(i18n.T("vote.paper.blank"), before.Blank)
+			f.blankField = f.newCountField(i18n.T("vote.record.blank"), before.Blank)
 		}
 	}
 	if f.view.IsCorrection {

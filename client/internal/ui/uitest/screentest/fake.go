@@ -85,7 +85,7 @@ type Fake struct {
 	Refused               []drafts.RefusedText
 	Submissions           []desk.SubmissionDueRow
 	MeetingsToTakeOver    []desk.MeetingToTakeOver
-	ReportText            protocol.ReportText
+	OfficialText          protocol.OfficialText
 	CorrectionsView       minutes.CorrectionsView
 	OrganizationUnitNames []string
 	ChairAbsenceToReturn  chair.ChairAbsence

@@ -44,11 +44,11 @@ func (f *Fake) Send(call protocol.Call, reply any, done func(error)) {
 			f.CalendarPath = fmt.Sprintf("/v1/calendars/0193a5c2-7d1e-7c3a-9b54-3f1f6a2f0c11/%d7QXN2K4MZP5RTVW6YABCDEFGH", f.calendarRenewalCount)
 		}
 		request.Respond(protocol.TaskCalendar{Path: f.CalendarPath}, f.CommandErr)
-	case *protocol.ReportText:
-		if request.Is(protocol.GetReportText) {
-			request.Respond(f.ReportText, nil)
+	case *protocol.OfficialText:
+		if request.Is(protocol.GetOfficialText) {
+			request.Respond(f.OfficialText, nil)
 		} else {
-			request.Respond(f.ReportText, f.recordCommand("%s", request))
+			request.Respond(f.OfficialText, f.recordCommand("%s", request))
 		}
 	default:
 		request.Respond(nil, f.recordCommand("%s", request))

@@ -13,7 +13,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func (h *ReportHandler) registerReportHandouts(r *httpx.Router) {
+func (h *OfficialHandler) registerHandouts(r *httpx.Router) {
 	httpx.Handle(r, protocol.GetJoinSheet, h.serveJoinSheet, httpx.Route{Summary: "Get the instructions for connecting a device", Produces: "pdf",
 		Allow: func(c httpx.Caller) bool { return c.Person.HasAnyRole() }})
 	httpx.Handle(r, protocol.PrintPINHandouts, h.servePINHandouts, httpx.Route{Summary: "Print PIN handouts", Produces: "pdf"})
@@ -21,7 +21,7 @@ func (h *ReportHandler) registerReportHandouts(r *httpx.Router) {
 }
 
 // joinLink returns the URL for the room's QR codes.
-func (h *ReportHandler) joinLink(address string, extra url.Values) string {
+func (h *OfficialHandler) joinLink(address string, extra url.Values) string {
 	q := url.Values{"fp": {h.Fingerprint}, "id": {h.Room}}
 	for name, values := range extra {
 		q[name] = values
@@ -31,7 +31,7 @@ func (h *ReportHandler) joinLink(address string, extra url.Values) string {
 
 // serveSeatCards generates a QR sheet for the entrance and a card for each seat, for the meeting's secretaries and
 // chairs.
-func (h *ReportHandler) serveSeatCards(r httpx.Request) error {
+func (h *OfficialHandler) serveSeatCards(r httpx.Request) error {
 	id := r.PathValue("meeting")
 	state, err := h.meetingStateFromMainStream(r, id)
 	if err != nil {
@@ -64,7 +64,7 @@ func (h *ReportHandler) serveSeatCards(r httpx.Request) error {
 
 // servePINHandouts generates a PDF with one printable handout per person. Each handout shows the PIN that an
 // administrator has just set for that person. The server does not store the PDF.
-func (h *ReportHandler) servePINHandouts(r httpx.Request) error {
+func (h *OfficialHandler) servePINHandouts(r httpx.Request) error {
 	if !administersRoomOrUnit(h.Registry, r.Caller) {
 		return httpx.ErrNotAllowed
 	}
@@ -106,7 +106,7 @@ func (h *ReportHandler) servePINHandouts(r httpx.Request) error {
 }
 
 // serveJoinSheet generates the page that says how to connect a device.
-func (h *ReportHandler) serveJoinSheet(r httpx.Request) error {
+func (h *OfficialHandler) serveJoinSheet(r httpx.Request) error {
 	address := cmp.Or(r.Query("address"), r.Host)
 	if !httpx.HostPortPattern.MatchString(address) {
 		return httpx.NewBadRequestError("address")

@@ -10,13 +10,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func (h *ReportHandler) registerReportAttendance(r *httpx.Router) {
+func (h *OfficialHandler) registerAttendance(r *httpx.Router) {
 	httpx.Handle(r, protocol.GetAttendanceList, h.serveAttendanceList,
 		httpx.Route{Summary: "Get the attendance list", Produces: "pdf xlsx"})
 	httpx.Handle(r, protocol.ListConnectedPeople, h.listConnectedPeople, httpx.Route{Summary: "List who is connected to a meeting"})
 }
 
-func (h *ReportHandler) listConnectedPeople(r httpx.Request) (out protocol.ConnectedPeople, err error) {
+func (h *OfficialHandler) listConnectedPeople(r httpx.Request) (out protocol.ConnectedPeople, err error) {
 	if _, err = h.loadMeetingForSecretaryOrChair(r); err == nil {
 		out.People, err = h.Registry.ConnectedPeople(r.Context(), r.PathValue("meeting"))
 	}
@@ -25,7 +25,7 @@ func (h *ReportHandler) listConnectedPeople(r httpx.Request) (out protocol.Conne
 
 // serveAttendanceList sends a sitting's attendance list, as PDF or XLSX, to the meeting's secretaries and chairs. Like
 // all official documents, it is in Vietnamese.
-func (h *ReportHandler) serveAttendanceList(r httpx.Request) error {
+func (h *OfficialHandler) serveAttendanceList(r httpx.Request) error {
 	state, err := h.loadMeetingForSecretaryOrChair(r)
 	if err == nil && state.Purpose != meeting.ForMeeting {
 		err = httpx.ErrNotFound
@@ -33,7 +33,7 @@ func (h *ReportHandler) serveAttendanceList(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
-	data, err := h.loadMeetingReportData(r)
+	data, err := h.loadMeetingData(r)
 	if err != nil {
 		return err
 	}
@@ -42,7 +42,7 @@ func (h *ReportHandler) serveAttendanceList(r httpx.Request) error {
 		return err
 	}
 	list := data.Attendance(sitting)
-	file := protocol.ReportFile{Kind: protocol.ReportAttendance, Date: sitting.Started}
+	file := protocol.FileNameParts{Kind: protocol.DraftAttendance, Date: sitting.Started}
 	if len(data.Meeting.Sittings) > 1 {
 		file.Part = "buổi " + strconv.Itoa(sitting.Number)
 	}

@@ -15,8 +15,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func (h *ReportHandler) registerReportVotes(r *httpx.Router) {
-	httpx.Handle(r, protocol.GetVoteReport, h.serveVoteReport,
+func (h *OfficialHandler) registerVoteRecords(r *httpx.Router) {
+	httpx.Handle(r, protocol.GetVoteRecord, h.serveVoteRecord,
 		httpx.Route{Summary: "Get the record of a vote", Produces: "pdf docx csv json"})
 	httpx.Handle(r, protocol.GetOpinionReport, h.serveOpinionPollReport,
 		httpx.Route{Summary: "Get the summary of written opinions", Produces: "pdf docx"})
@@ -24,29 +24,29 @@ func (h *ReportHandler) registerReportVotes(r *httpx.Router) {
 		httpx.Route{Summary: "Get a person's written opinion", Produces: "pdf"})
 }
 
-// serveVoteReport sends the official record of a vote as PDF, DOCX, CSV or JSON. The caller must be allowed to see the
+// serveVoteRecord sends the official record of a vote as PDF, DOCX, CSV or JSON. The caller must be allowed to see the
 // vote's result. The record is in Vietnamese.
-func (h *ReportHandler) serveVoteReport(r httpx.Request) error {
-	voteReport, ok, err := h.Registry.VoteReport(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
+func (h *OfficialHandler) serveVoteRecord(r httpx.Request) error {
+	outcome, ok, err := h.Registry.VoteOutcome(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
 	if err != nil {
 		return err
 	}
 	if !ok {
 		return httpx.ErrNotFound
 	}
-	if voteReport.Result == nil {
-		return httpx.NewError(http.StatusConflict, string(meeting.BadState), string(voteReport.Voting.State))
+	if outcome.Result == nil {
+		return httpx.NewError(http.StatusConflict, string(meeting.BadState), string(outcome.Voting.State))
 	}
-	data, err := h.loadMeetingReportData(r)
+	data, err := h.loadMeetingData(r)
 	if err != nil {
 		return err
 	}
 	item := meeting.ItemID(r.PathValue("item"))
-	doc, err := data.VoteProtocol(item, voteReport.Voting.ID)
+	doc, err := data.VoteProtocol(item, outcome.Voting.ID)
 	if err != nil { // the vote was cancelled meanwhile
 		return httpx.NewError(http.StatusConflict, string(meeting.BadState), string(meeting.Cancelled))
 	}
-	vote := data.VoteDocuments(item, voteReport.Voting, *voteReport.Result, voteReport.Digest)
+	vote := data.VoteDocuments(item, outcome.Voting, *outcome.Result, outcome.Digest)
 	format := cmp.Or(r.Query("format"), "pdf")
 	write, ok := map[string]func(io.Writer) error{"pdf": doc.PDF, "docx": doc.DOCX, "csv": vote.CSV, "json": vote.JSON}[format]
 	if !ok {
@@ -57,8 +57,8 @@ func (h *ReportHandler) serveVoteReport(r httpx.Request) error {
 
 // voteDocuments returns the data for the documents of the vote that the URL path identifies, as far as the caller may
 // see it.
-func (h *ReportHandler) voteDocuments(r httpx.Request, view engine.VoteReport) (generator.WrittenOpinionReport, error) {
-	data, err := h.loadMeetingReportData(r)
+func (h *OfficialHandler) voteDocuments(r httpx.Request, view engine.VoteOutcome) (generator.WrittenOpinionReport, error) {
+	data, err := h.loadMeetingData(r)
 	if view.Result == nil {
 		view.Result = &poll.Result{}
 	}
@@ -68,34 +68,34 @@ func (h *ReportHandler) voteDocuments(r httpx.Request, view engine.VoteReport) (
 }
 
 // voteFile describes the file of a vote's document. The time distinguishes the votes of one item.
-func voteFile(kind string, v generator.Vote) protocol.ReportFile {
+func voteFile(kind string, v generator.Vote) protocol.FileNameParts {
 	at := cmp.Or(v.Voting.Closed, v.Voting.Opened)
-	return protocol.ReportFile{Kind: kind, Part: "nội dung " + v.Number + at.In(v.Zone).Format(" 15h04"), Date: at}
+	return protocol.FileNameParts{Kind: kind, Part: "nội dung " + v.Number + at.In(v.Zone).Format(" 15h04"), Date: at}
 }
 
 // errPollNotOpened reports that the poll has not been opened.
 var errPollNotOpened = httpx.NewError(http.StatusConflict, string(meeting.BadState), string(meeting.Prepared))
 
 // loadOpinionPoll returns the data for the documents of a written opinion poll.
-func (h *ReportHandler) loadOpinionPoll(r httpx.Request) (engine.VoteReport, error) {
-	voteReport, ok, err := h.Registry.VoteReport(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
+func (h *OfficialHandler) loadOpinionPoll(r httpx.Request) (engine.VoteOutcome, error) {
+	outcome, ok, err := h.Registry.VoteOutcome(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
 	if err != nil {
-		return voteReport, err
+		return outcome, err
 	}
-	v := voteReport.Voting
+	v := outcome.Voting
 	if !ok || !v.Plan.InAdvance || v.Plan.Poll.Mode == poll.Secret {
-		return voteReport, httpx.ErrNotFound
+		return outcome, httpx.ErrNotFound
 	}
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
-		return voteReport, errPollNotOpened
+		return outcome, errPollNotOpened
 	}
-	return voteReport, nil
+	return outcome, nil
 }
 
 // serveOpinionPollReport sends one of two documents of a written opinion poll. The summary of all opinions is available
 // to everyone who may see the result. The set of all completed forms is available only to the person who runs the poll.
-func (h *ReportHandler) serveOpinionPollReport(r httpx.Request) error {
-	voteReport, err := h.loadOpinionPoll(r)
+func (h *OfficialHandler) serveOpinionPollReport(r httpx.Request) error {
+	outcome, err := h.loadOpinionPoll(r)
 	if err != nil {
 		return err
 	}
@@ -103,12 +103,12 @@ func (h *ReportHandler) serveOpinionPollReport(r httpx.Request) error {
 	switch {
 	case form != "" && form != protocol.OpinionReportSummary && form != protocol.OpinionReportForms:
 		return httpx.NewBadRequestError("format")
-	case form == protocol.OpinionReportForms && !voteReport.CanManage:
+	case form == protocol.OpinionReportForms && !outcome.CanManage:
 		return httpx.ErrNotAllowed
-	case voteReport.Result == nil:
-		return httpx.NewError(http.StatusConflict, string(meeting.BadState), string(voteReport.Voting.State))
+	case outcome.Result == nil:
+		return httpx.NewError(http.StatusConflict, string(meeting.BadState), string(outcome.Voting.State))
 	}
-	opinions, err := h.voteDocuments(r, voteReport)
+	opinions, err := h.voteDocuments(r, outcome)
 	if err != nil {
 		return err
 	}
@@ -125,26 +125,26 @@ func (h *ReportHandler) serveOpinionPollReport(r httpx.Request) error {
 
 // serveOpinionPollForm sends one respondent's form of a written opinion poll. The respondent may download the form
 // after being asked for an opinion. The person who runs the poll may download it after the answers are counted.
-func (h *ReportHandler) serveOpinionPollForm(r httpx.Request) error {
-	voteReport, err := h.loadOpinionPoll(r)
+func (h *OfficialHandler) serveOpinionPollForm(r httpx.Request) error {
+	outcome, err := h.loadOpinionPoll(r)
 	if err != nil {
 		return err
 	}
 	person := meeting.PersonID(r.PathValue("person"))
 	isOwn := string(person) == r.Caller.ID()
-	wasAsked := slices.Contains(voteReport.Voting.Roll.Voters, person)
-	if !wasAsked || !isOwn && !voteReport.CanManage {
+	wasAsked := slices.Contains(outcome.Voting.Roll.Voters, person)
+	if !wasAsked || !isOwn && !outcome.CanManage {
 		return httpx.ErrNotFound
 	}
 	if isOwn {
-		voteReport.Voting.Choices = meeting.PersonMap[poll.Ballot]{}
-		if voteReport.OwnBallot != nil {
-			voteReport.Voting.Choices = voteReport.Voting.Choices.With(person, *voteReport.OwnBallot)
+		outcome.Voting.Choices = meeting.PersonMap[poll.Ballot]{}
+		if outcome.OwnBallot != nil {
+			outcome.Voting.Choices = outcome.Voting.Choices.With(person, *outcome.OwnBallot)
 		}
-	} else if voteReport.Result == nil {
-		return httpx.NewError(http.StatusConflict, string(meeting.BadState), string(voteReport.Voting.State))
+	} else if outcome.Result == nil {
+		return httpx.NewError(http.StatusConflict, string(meeting.BadState), string(outcome.Voting.State))
 	}
-	opinions, err := h.voteDocuments(r, voteReport)
+	opinions, err := h.voteDocuments(r, outcome)
 	if err != nil {
 		return err
 	}

@@ -80,11 +80,11 @@ func TestDownloadDrafts(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	openReports(s)
 	f.RecordedCommands = nil
-	choose(s, "reports.draft_word")
-	choose(s, "reports.word_own")
+	choose(s, "official.draft_word")
+	choose(s, "official.word_own")
 	i := f.MeetingView.Items[1]
-	s.Tap(i18n.T("reports.apart", i18n.T("reports.kind.minutes"), i.Number, i.Title))
-	choose(s, "reports.draft_pdf")
+	s.Tap(i18n.T("official.apart", i18n.T("official.kind.minutes"), i.Number, i.Title))
+	choose(s, "official.draft_pdf")
 	const path = "GET /v1/meetings/m/reports/minutes."
 	s.ExpectCommands(path+"docx", path+"docx?custom_template=1", path+"pdf?item="+string(i.ID))
 }
@@ -93,12 +93,12 @@ func TestChairDownloadsTheUnsubmittedMinutesButAMemberDoesNot(t *testing.T) {
 	for user, want := range map[meeting.PersonID]bool{chairID: true, memberID: false} {
 		s := screentest.New(t, fakeAfter(user)(), screentest.VietnameseOptions(1), screentest.TabletSize)
 		openReports(s)
-		if got := s.ShowsText(i18n.T("reports.kind.minutes")); got != want || s.ShowsText(i18n.T("desk.tab_dossier")) {
+		if got := s.ShowsText(i18n.T("official.kind.minutes")); got != want || s.ShowsText(i18n.T("desk.tab_dossier")) {
 			t.Fatalf("%s sees the minutes: %t, or has the secretary's tabs", user, got)
 		}
 		if want {
 			s.Fake.RecordedCommands = nil
-			press(s, "reports.kind.minutes", "reports.draft_pdf")
+			press(s, "official.kind.minutes", "official.draft_pdf")
 			s.ExpectCommands("GET /v1/meetings/m/reports/minutes.pdf")
 		}
 	}

@@ -13,8 +13,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// ReportFile describes a generated or issued document for the purpose of naming its file.
-type ReportFile struct {
+// FileNameParts describes a generated or issued document for the purpose of naming its file.
+type FileNameParts struct {
 	// Kind is an official.Kind, or the Vietnamese name of another kind of document, such as "Biểu quyết".
 	Kind string
 	// Part identifies one of several documents of this kind, such as "nội dung 3". It may be empty.
@@ -28,7 +28,7 @@ type ReportFile struct {
 
 // Name returns a file name such as "bien-ban_07-BB-UBND_2026-11-24.pdf". The extension has no dot. The name has only
 // ASCII letters, digits, hyphens and underscores before the extension, so every file system and e-mail client accepts it.
-func (f ReportFile) Name(extension string) string {
+func (f FileNameParts) Name(extension string) string {
 	kind := cmp.Or(official.Kind(f.Kind).Title(), f.Kind)
 	parts := []string{FileNamePart(kind + " " + f.Part)}
 	if number := strings.TrimSpace(f.Number); number != "" && number[0] >= '0' && number[0] <= '9' {
@@ -54,14 +54,14 @@ func TemplateFields(kind string) []string {
 	head := []string{"cơ quan", "số", "địa danh, ngày", "loại văn bản", "trích yếu", "toàn văn"}
 	end := []string{"nội dung", "quyền hạn, chức vụ", "người ký", "nơi nhận"}
 	switch kind {
-	case ReportMinutes:
+	case DraftMinutes:
 		return slices.Concat(head, []string{"thời gian bắt đầu", "địa điểm", "chủ tọa", "thư ký", "thành phần tham dự", "chương trình"},
 			slices.Insert(end, 1, "người ký bên trái"))
-	case ReportInvitation:
+	case DraftInvitation:
 		return slices.Concat(head, []string{"tới dự", "thời gian", "địa điểm", "chủ trì", "thành phần", "chương trình"}, end)
-	case ReportNotice:
+	case DraftNotice:
 		return slices.Concat([]string{"cơ quan chủ quản", "cơ quan ban hành"}, head, end)
-	case ReportAttendance: // it has no number and no recipients
+	case DraftAttendance: // it has no number and no recipients
 		return slices.Concat(slices.Delete(head, 1, 2), []string{"nội dung", "danh sách", "người ký bên trái", "quyền hạn, chức vụ", "người ký"})
 	}
 	return slices.Concat(head, end)

@@ -36,9 +36,9 @@ type passageEdit struct {
 // text.
 type passageEdits map[string]passageEdit
 
-func (h *ReportHandler) registerReportEdits(r *httpx.Router) {
-	httpx.Handle(r, protocol.GetReportText, h.serveReportText, httpx.Route{Summary: "Get a report's passages"})
-	httpx.Handle(r, protocol.EditReportText, h.editReportText, httpx.Route{Summary: "Edit a report's passage"})
+func (h *OfficialHandler) registerDraftEdits(r *httpx.Router) {
+	httpx.Handle(r, protocol.GetOfficialText, h.serveDraftText, httpx.Route{Summary: "Get a report's passages"})
+	httpx.Handle(r, protocol.EditOfficialText, h.editDraftText, httpx.Route{Summary: "Edit a report's passage"})
 }
 
 func (e passageEdits) textByPassageID() map[string]string {
@@ -54,7 +54,7 @@ func editsStorageKey(meetingID string, ref meeting.OfficialRef) string {
 	return kvstore.EditedPassageKeyPrefix + meetingID + "/" + string(ref.Type) + "/" + string(ref.Item) + "/" + ref.Key
 }
 
-func (h *ReportHandler) loadEdits(ctx context.Context, meetingID string, ref meeting.OfficialRef) (passageEdits, error) {
+func (h *OfficialHandler) loadEdits(ctx context.Context, meetingID string, ref meeting.OfficialRef) (passageEdits, error) {
 	f, ok, err := h.KV.Open(ctx, editsStorageKey(meetingID, ref))
 	if err != nil || !ok {
 		return passageEdits{}, err
@@ -66,9 +66,9 @@ func (h *ReportHandler) loadEdits(ctx context.Context, meetingID string, ref mee
 	return out, nil
 }
 
-// serveReportText returns a generated document's passages with manual edits applied.
-func (h *ReportHandler) serveReportText(r httpx.Request) (out protocol.ReportText, err error) {
-	doc, err := h.buildReport(r, r.PathValue("kind"))
+// serveDraftText returns a generated document's passages with manual edits applied.
+func (h *OfficialHandler) serveDraftText(r httpx.Request) (out protocol.OfficialText, err error) {
+	doc, err := h.buildDraft(r, r.PathValue("kind"))
 	if err != nil {
 		return out, err
 	}
@@ -76,11 +76,11 @@ func (h *ReportHandler) serveReportText(r httpx.Request) (out protocol.ReportTex
 	if err != nil {
 		return out, err
 	}
-	return h.buildReportText(doc, edits, r.Caller), nil
+	return h.buildDraftText(doc, edits, r.Caller), nil
 }
 
-func (h *ReportHandler) buildReportText(doc requestedReport, edits passageEdits, caller httpx.Caller) protocol.ReportText {
-	out := protocol.ReportText{Passages: []protocol.Passage{}, MayEdit: doc.canEdit(caller) && !doc.isFrozen()}
+func (h *OfficialHandler) buildDraftText(doc requestedDraft, edits passageEdits, caller httpx.Caller) protocol.OfficialText {
+	out := protocol.OfficialText{Passages: []protocol.Passage{}, MayEdit: doc.canEdit(caller) && !doc.isFrozen()}
 	people, remaining := h.Registry.Roster().State().People, maps.Clone(edits)
 	addPassage := func(id string, style decree30.PassageKind, source string) {
 		p := protocol.Passage{ID: id, Style: string(style), Text: source, CanAppend: style.InBody() && !strings.HasSuffix(id, protocol.AppendedPassageID(""))}
@@ -106,7 +106,7 @@ func (h *ReportHandler) buildReportText(doc requestedReport, edits passageEdits,
 }
 
 // canEdit reports whether the caller is a secretary of the meeting.
-func (d requestedReport) canEdit(caller httpx.Caller) bool {
+func (d requestedDraft) canEdit(caller httpx.Caller) bool {
 	return d.meetingState.People[meeting.PersonID(caller.ID())].HasRole(meeting.Secretary)
 }
 
@@ -116,12 +116,12 @@ func passageETag(text, source string) string {
 	return hex.EncodeToString(sum[:8])
 }
 
-// editReportText edits one passage and returns the whole text. It refuses the edit if the passage changed since the
+// editDraftText edits one passage and returns the whole text. It refuses the edit if the passage changed since the
 // client read it.
-func (h *ReportHandler) editReportText(r httpx.Request, body protocol.PassageChange) (out protocol.ReportText, err error) {
+func (h *OfficialHandler) editDraftText(r httpx.Request, body protocol.PassageChange) (out protocol.OfficialText, err error) {
 	h.editMu.Lock()
 	defer h.editMu.Unlock()
-	doc, err := h.buildReport(r, r.PathValue("kind"))
+	doc, err := h.buildDraft(r, r.PathValue("kind"))
 	if err != nil {
 		return out, err
 	}
@@ -153,17 +153,17 @@ func (h *ReportHandler) editReportText(r httpx.Request, body protocol.PassageCha
 			return out, err
 		}
 	}
-	return h.buildReportText(doc, next, r.Caller), nil
+	return h.buildDraftText(doc, next, r.Caller), nil
 }
 
 // applyEdit returns the document's edits with change applied.
-func (h *ReportHandler) applyEdit(doc requestedReport, edits passageEdits, caller httpx.Caller, change protocol.PassageChange) (passageEdits, error) {
+func (h *OfficialHandler) applyEdit(doc requestedDraft, edits passageEdits, caller httpx.Caller, change protocol.PassageChange) (passageEdits, error) {
 	body, ok := text.CleanParagraphs(change.Text, 0, protocol.MaxPassage)
 	if !ok {
 		return nil, httpx.NewBadRequestError("text")
 	}
 	next, old := maps.Clone(edits), edits[change.ID]
-	p, found := h.buildReportText(doc, edits, caller).Passage(change.ID)
+	p, found := h.buildDraftText(doc, edits, caller).Passage(change.ID)
 	source := p.Text
 	if !p.At.IsZero() {
 		source = p.GeneratedText
@@ -196,13 +196,13 @@ func (h *ReportHandler) applyEdit(doc requestedReport, edits passageEdits, calle
 
 // splitEditsByVisibility splits a document's manual edits into the edits that the caller may see and the edits that are
 // hidden from the caller. The visible edits are keyed by the current IDs of their passages.
-func (h *ReportHandler) splitEditsByVisibility(r httpx.Request, doc requestedReport) (visible, hidden passageEdits, err error) {
+func (h *OfficialHandler) splitEditsByVisibility(r httpx.Request, doc requestedDraft) (visible, hidden passageEdits, err error) {
 	edits, err := h.loadEdits(r.Context(), r.PathValue("meeting"), doc.ref)
 	visible, hidden = doc.splitEdits(edits)
 	return visible, hidden, err
 }
 
-func (d requestedReport) splitEdits(edits passageEdits) (visible, hidden passageEdits) {
+func (d requestedDraft) splitEdits(edits passageEdits) (visible, hidden passageEdits) {
 	visible, hidden = passageEdits{}, passageEdits{}
 	for id, edit := range edits {
 		if d.isPassageVisible(id) {
@@ -216,7 +216,7 @@ func (d requestedReport) splitEdits(edits passageEdits) (visible, hidden passage
 
 // isPassageVisible reports whether this document may show the edit of the passage with the given ID. Text about a
 // restricted agenda item may appear only in documents that are generated for that item.
-func (d requestedReport) isPassageVisible(id string) bool {
+func (d requestedDraft) isPassageVisible(id string) bool {
 	for item, details := range d.meetingState.Items {
 		prefix := "item " + string(item) + "/"
 		if details.Restricted && item != d.ref.Item && (strings.HasPrefix(id, prefix) || strings.HasPrefix(id, "programme/"+prefix)) {
@@ -276,12 +276,12 @@ func (e passageEdits) withoutOutdatedEdits(passages []decree30.Passage) passageE
 // loadEditedInvitationTexts returns the manual edits for the invitation that is attached to emails. It omits an edit
 // if the passage's generated text has changed since the edit. Otherwise the attachment could state a different time or
 // place than the email.
-func (h *ReportHandler) loadEditedInvitationTexts(ctx context.Context, meetingID string, state meeting.State) (map[string]string, error) {
+func (h *OfficialHandler) loadEditedInvitationTexts(ctx context.Context, meetingID string, state meeting.State) (map[string]string, error) {
 	invitation, err := h.invitationData(state).Invitation()
 	if err != nil {
 		return nil, err
 	}
-	doc := requestedReport{Document: invitation, meetingState: state, ref: invitationRef}
+	doc := requestedDraft{Document: invitation, meetingState: state, ref: invitationRef}
 	edits, err := h.loadEdits(ctx, meetingID, doc.ref)
 	edits, _ = doc.splitEdits(edits)
 	return edits.withoutOutdatedEdits(invitation.Passages()).textByPassageID(), err

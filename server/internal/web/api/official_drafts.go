@@ -33,9 +33,9 @@ import (
 	"phonghop/shared/text"
 )
 
-// ReportHandler serves generated documents (minutes, invitations, vote records, lists and handouts), their manual edits
+// OfficialHandler serves generated documents (minutes, invitations, vote records, lists and handouts), their manual edits
 // and templates, takes them from draft to issued, and sends invitations by email.
-type ReportHandler struct {
+type OfficialHandler struct {
 	Accounts                *account.Service
 	AuditLog                *audit.Log
 	Registry                *engine.Registry
@@ -66,17 +66,17 @@ var generators = map[official.Kind]func(generator.MeetingData) (decree30.Documen
 }
 
 // Register initializes h and adds its routes.
-func (h *ReportHandler) Register(r *httpx.Router) {
+func (h *OfficialHandler) Register(r *httpx.Router) {
 	h.schedules = &scheduleAnnouncer{handler: h}
 	h.Mail.UpdateBeforeSending(h.schedules.announceChanges, h.Registry.ScheduleChanged())
 	h.registerAnswerForm(r)
 	h.registerInvitations(r)
 	h.registerOfficial(r)
-	h.registerReportAttendance(r)
-	h.registerReportEdits(r)
-	h.registerReportHandouts(r)
-	h.registerReportVotes(r)
-	httpx.Handle(r, protocol.GetReport, h.serveMeetingReport, httpx.Route{Summary: "Generate a report", Produces: "pdf docx"})
+	h.registerAttendance(r)
+	h.registerDraftEdits(r)
+	h.registerHandouts(r)
+	h.registerVoteRecords(r)
+	httpx.Handle(r, protocol.GetOfficialDraft, h.serveMeetingDraft, httpx.Route{Summary: "Generate a report", Produces: "pdf docx"})
 	httpx.Handle(r, protocol.ListTemplates, h.listTemplates, httpx.Route{Summary: "List the office's templates", Role: roster.Secretary})
 	httpx.Handle(r, protocol.SaveTemplate, h.saveTemplate,
 		httpx.Route{Summary: "Save a template", Consumes: "docx application/msword"})
@@ -88,7 +88,7 @@ func (h *ReportHandler) Register(r *httpx.Router) {
 
 // loadMeetingForSecretaryOrChair returns the meeting that the URL path identifies. The caller must be a secretary or
 // chair of that meeting.
-func (h *ReportHandler) loadMeetingForSecretaryOrChair(r httpx.Request) (meeting.State, error) {
+func (h *OfficialHandler) loadMeetingForSecretaryOrChair(r httpx.Request) (meeting.State, error) {
 	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, r.Caller, r.PathValue("meeting"))
 	if p := state.People[meeting.PersonID(r.Caller.ID())]; err == nil && !p.HasRole(meeting.Secretary) && !p.HasRole(meeting.Chair) {
 		err = httpx.ErrNotAllowed
@@ -96,8 +96,8 @@ func (h *ReportHandler) loadMeetingForSecretaryOrChair(r httpx.Request) (meeting
 	return state, err
 }
 
-// requestedReport is a generated document before manual edits, with the parameters it was requested with.
-type requestedReport struct {
+// requestedDraft is a generated document before manual edits, with the parameters it was requested with.
+type requestedDraft struct {
 	decree30.Document
 	data         generator.MeetingData
 	meetingState meeting.State
@@ -105,8 +105,8 @@ type requestedReport struct {
 }
 
 // file describes the file for the edited version of the document, in which the secretary may have typed the number.
-func (d requestedReport) file(edited decree30.Document) protocol.ReportFile {
-	out := protocol.ReportFile{Kind: string(d.ref.Type), Number: edited.Head.Number, Date: edited.Created}
+func (d requestedDraft) file(edited decree30.Document) protocol.FileNameParts {
+	out := protocol.FileNameParts{Kind: string(d.ref.Type), Number: edited.Head.Number, Date: edited.Created}
 	if out.Part = protocol.OfficialFilePart(d.meetingState, d.ref); out.Part == "" && edited.Head.Draft {
 		out.Part = "dự thảo"
 	}
@@ -118,18 +118,18 @@ func requestedRef(r httpx.Request, kind string) meeting.OfficialRef {
 	return meeting.OfficialRef{Type: official.Kind(kind), Item: meeting.ItemID(r.Query("item")), Key: r.Query("key")}
 }
 
-// buildReport generates the meeting document, such as the minutes, that the HTTP request asks for. The caller must be a
+// buildDraft generates the meeting document, such as the minutes, that the HTTP request asks for. The caller must be a
 // secretary or chair of the meeting. An added document and an adopted text are not found.
-func (h *ReportHandler) buildReport(r httpx.Request, kind string) (requestedReport, error) {
-	out, err := h.loadReport(r, requestedRef(r, kind))
+func (h *OfficialHandler) buildDraft(r httpx.Request, kind string) (requestedDraft, error) {
+	out, err := h.loadDraft(r, requestedRef(r, kind))
 	if err == nil && len(out.Body) == 0 {
 		err = httpx.ErrNotFound
 	}
 	return out, err
 }
 
-// loadReport is like buildReport, but returns a document without a body if its text is not generated.
-func (h *ReportHandler) loadReport(r httpx.Request, ref meeting.OfficialRef) (out requestedReport, err error) {
+// loadDraft is like buildDraft, but returns a document without a body if its text is not generated.
+func (h *OfficialHandler) loadDraft(r httpx.Request, ref meeting.OfficialRef) (out requestedDraft, err error) {
 	state, err := h.loadMeetingForSecretaryOrChair(r)
 	if err != nil {
 		return out, err
@@ -141,8 +141,8 @@ func (h *ReportHandler) loadReport(r httpx.Request, ref meeting.OfficialRef) (ou
 	if !slices.Contains(state.OfficialRefs(), issued) || ref.Item != "" && !state.MaySeeItem(r.Caller.Person.ID, ref.Item) {
 		return out, httpx.ErrNotFound
 	}
-	out = requestedReport{meetingState: state, ref: ref}
-	if out.data, err = h.loadMeetingReportData(r); err != nil {
+	out = requestedDraft{meetingState: state, ref: ref}
+	if out.data, err = h.loadMeetingData(r); err != nil {
 		return out, err
 	}
 	out.data.Item, out.data.Issuing, out.data.IsForApproval = ref.Item, h.issuingOf(state, issued), true
@@ -158,11 +158,11 @@ func (h *ReportHandler) loadReport(r httpx.Request, ref meeting.OfficialRef) (ou
 	return out, err
 }
 
-func (h *ReportHandler) issuingOf(state meeting.State, ref meeting.OfficialRef) *org.Issuing {
+func (h *OfficialHandler) issuingOf(state meeting.State, ref meeting.OfficialRef) *org.Issuing {
 	return new(state.OfficialIssuing(ref, h.Registry.Roster().State(), org.DateOf(h.Now())))
 }
 
-func (d requestedReport) generate() (decree30.Document, error) {
+func (d requestedDraft) generate() (decree30.Document, error) {
 	item, id, _ := d.ref.Vote()
 	switch _, _, isAdopted := d.meetingState.AdoptedText(d.ref); {
 	case isAdopted || d.ref.IsAdded():
@@ -179,11 +179,11 @@ func (d requestedReport) generate() (decree30.Document, error) {
 // errMeetingCancelled refuses to generate an invitation to a meeting that will not be held.
 var errMeetingCancelled = httpx.NewError(http.StatusConflict, string(meeting.BadState), "cancelled")
 
-// serveMeetingReport sends a generated meeting document. The formats are PDF, standard DOCX, and DOCX filled into the
+// serveMeetingDraft sends a generated meeting document. The formats are PDF, standard DOCX, and DOCX filled into the
 // room's custom template.
-func (h *ReportHandler) serveMeetingReport(r httpx.Request) error {
+func (h *OfficialHandler) serveMeetingDraft(r httpx.Request) error {
 	kind, format, _ := strings.Cut(r.PathValue("kind"), ".")
-	if kind == protocol.ReportInvitation && format == "pdf" {
+	if kind == protocol.DraftInvitation && format == "pdf" {
 		state, err := h.Registry.UnfilteredState(r.Context(), r.PathValue("meeting"))
 		if err != nil {
 			return err
@@ -195,7 +195,7 @@ func (h *ReportHandler) serveMeetingReport(r httpx.Request) error {
 	if format != "pdf" && format != "docx" {
 		kind = "" // results in ErrNotFound
 	}
-	requested, err := h.buildReport(r, kind)
+	requested, err := h.buildDraft(r, kind)
 	if err != nil {
 		return err
 	}
@@ -238,14 +238,14 @@ func isOrdinaryInvitee(state meeting.State, person meeting.PersonID) bool {
 const templateKeyPrefix = kvstore.TemplateKeyPrefix
 
 // listTemplates lists the document kinds that have a custom template.
-func (h *ReportHandler) listTemplates(r httpx.Request) (out protocol.ReportTemplates, err error) {
+func (h *OfficialHandler) listTemplates(r httpx.Request) (out protocol.OfficialTemplates, err error) {
 	templates, err := h.KV.List(r.Context(), templateKeyPrefix)
 	if err != nil {
 		return out, err
 	}
-	out, people := protocol.ReportTemplates{Templates: []protocol.ReportTemplate{}}, h.Registry.Roster().State().People
+	out, people := protocol.OfficialTemplates{Templates: []protocol.OfficialTemplate{}}, h.Registry.Roster().State().People
 	for _, f := range templates {
-		out.Templates = append(out.Templates, protocol.ReportTemplate{ReportKind: strings.TrimPrefix(f.Name, templateKeyPrefix), Name: f.Title, UploadedAt: f.At, UploaderName: people[roster.PersonID(f.By)].Name})
+		out.Templates = append(out.Templates, protocol.OfficialTemplate{ReportKind: strings.TrimPrefix(f.Name, templateKeyPrefix), Name: f.Title, UploadedAt: f.At, UploaderName: people[roster.PersonID(f.By)].Name})
 	}
 	return out, nil
 }
@@ -257,14 +257,14 @@ func templateStorageKey(r httpx.Request) (string, error) {
 		return "", httpx.ErrNotAllowed
 	}
 	kind := r.PathValue("kind")
-	if !slices.Contains(protocol.ReportKinds(), kind) && kind != protocol.ReportOpinions {
+	if !slices.Contains(protocol.TemplateKinds(), kind) && kind != protocol.DraftOpinions {
 		return "", httpx.ErrNotFound
 	}
 	return templateKeyPrefix + kind, nil
 }
 
 // saveTemplate stores or replaces the custom template of a document kind.
-func (h *ReportHandler) saveTemplate(r httpx.Request) error {
+func (h *OfficialHandler) saveTemplate(r httpx.Request) error {
 	name, err := templateStorageKey(r)
 	if err != nil {
 		return err
@@ -284,7 +284,7 @@ func (h *ReportHandler) saveTemplate(r httpx.Request) error {
 }
 
 // validateTemplate checks the fields of an uploaded template and returns it as DOCX.
-func (h *ReportHandler) validateTemplate(r httpx.Request, data []byte) (docx []byte, err error) {
+func (h *OfficialHandler) validateTemplate(r httpx.Request, data []byte) (docx []byte, err error) {
 	if isZIP := bytes.HasPrefix(data, []byte("PK")); !isZIP {
 		data, err = h.Documents.ConvertToDOCX(r.Context(), data)
 		var refusal *document.Refusal
@@ -307,16 +307,16 @@ func (h *ReportHandler) validateTemplate(r httpx.Request, data []byte) (docx []b
 }
 
 // serveSampleTemplate sends a template in the standard layout, for the office to adapt.
-func (h *ReportHandler) serveSampleTemplate(r httpx.Request) error {
+func (h *OfficialHandler) serveSampleTemplate(r httpx.Request) error {
 	if _, err := templateStorageKey(r); err != nil {
 		return err
 	}
 	kind := r.PathValue("kind")
-	return sendGenerated(r, protocol.ReportFile{Kind: kind, Part: "mẫu"}.Name("docx"), decree30.SampleTemplate(kind).DOCX)
+	return sendGenerated(r, protocol.FileNameParts{Kind: kind, Part: "mẫu"}.Name("docx"), decree30.SampleTemplate(kind).DOCX)
 }
 
 // deleteTemplate removes a custom template, leaving only the standard layout.
-func (h *ReportHandler) deleteTemplate(r httpx.Request) error {
+func (h *OfficialHandler) deleteTemplate(r httpx.Request) error {
 	name, err := templateStorageKey(r)
 	if err != nil {
 		return err
@@ -326,7 +326,7 @@ func (h *ReportHandler) deleteTemplate(r httpx.Request) error {
 
 // meetingStateFromMainStream returns the meeting state that is built from the meeting's main event stream. It fails if
 // the caller may not read the meeting, or if it has another purpose.
-func (h *ReportHandler) meetingStateFromMainStream(r httpx.Request, id string) (meeting.State, error) {
+func (h *OfficialHandler) meetingStateFromMainStream(r httpx.Request, id string) (meeting.State, error) {
 	views, err := h.Registry.View(r.Context(), r.Caller.ID(), id)
 	if err != nil {
 		return meeting.State{}, err
@@ -341,15 +341,15 @@ func (h *ReportHandler) meetingStateFromMainStream(r httpx.Request, id string) (
 	return meeting.State{}, httpx.ErrNotFound
 }
 
-// loadMeetingReportData builds the input for a meeting's generated documents from the meeting's whole event log. The
+// loadMeetingData builds the input for a meeting's generated documents from the meeting's whole event log. The
 // result includes data that some users may not see, so the calling code must check permissions first.
-func (h *ReportHandler) loadMeetingReportData(r httpx.Request) (generator.MeetingData, error) {
+func (h *OfficialHandler) loadMeetingData(r httpx.Request) (generator.MeetingData, error) {
 	events, err := h.Registry.Events(r.Context(), r.PathValue("meeting"))
-	return h.toMeetingReportData(record.Build(events)), err
+	return h.toMeetingData(record.Build(events)), err
 }
 
-// toMeetingReportData combines the record of a meeting with the room's settings.
-func (h *ReportHandler) toMeetingReportData(m record.Meeting) generator.MeetingData {
+// toMeetingData combines the record of a meeting with the room's settings.
+func (h *OfficialHandler) toMeetingData(m record.Meeting) generator.MeetingData {
 	room := h.Registry.Roster().State()
 	return generator.MeetingData{Room: room.Name, Office: room, Meeting: m, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
 }
@@ -357,20 +357,20 @@ func (h *ReportHandler) toMeetingReportData(m record.Meeting) generator.MeetingD
 var invitationRef = meeting.OfficialRef{Type: official.Invitation}
 
 // invitationData returns the input for the invitation, which needs no event log.
-func (h *ReportHandler) invitationData(state meeting.State) generator.MeetingData {
-	data := h.toMeetingReportData(record.BuildPlannedMeeting(state))
+func (h *OfficialHandler) invitationData(state meeting.State) generator.MeetingData {
+	data := h.toMeetingData(record.BuildPlannedMeeting(state))
 	data.Issuing = h.issuingOf(state, invitationRef)
 	return data
 }
 
 // serveTaskList sends the tasks that the caller may browse, as PDF, DOCX or XLSX.
-func (h *ReportHandler) serveTaskList(r httpx.Request) error {
+func (h *OfficialHandler) serveTaskList(r httpx.Request) error {
 	tasks, err := h.Registry.Tasks().ListForBoard(r.Context(), r.Caller.Person.ID, parseTaskQuery(r))
 	if err != nil {
 		return err
 	}
 	state := h.Registry.Roster().State()
-	list := generator.TaskList{Office: h.toMeetingReportData(record.Meeting{}), All: tasks, DaysOff: state.DaysOff, Now: h.Now()}
+	list := generator.TaskList{Office: h.toMeetingData(record.Meeting{}), All: tasks, DaysOff: state.DaysOff, Now: h.Now()}
 	if parseTaskQuery(r).ForPublicReview {
 		if list.Reports, err = h.Registry.Tasks().LatestReports(r.Context(), tasks); err != nil {
 			return err

@@ -7,17 +7,17 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// VoteReport is the part of a vote that one person may see in its generated documents.
-type VoteReport struct {
+// VoteOutcome is the part of a vote that one person may see in its generated documents.
+type VoteOutcome struct {
 	VoteView
 	// BallotTimes maps each voter to the time at which the voter cast a ballot. It includes only the ballots that the
 	// reader of the report may see.
 	BallotTimes map[meeting.PersonID]time.Time
 }
 
-// VoteReport returns the data for a vote's documents. ok is false if the vote does not exist or is hidden from person.
-func (reg *Registry) VoteReport(ctx context.Context, person, id, item, vote string) (report VoteReport, ok bool, err error) {
-	var out VoteReport
+// VoteOutcome returns the data for a vote's documents. ok is false if the vote does not exist or is hidden from person.
+func (reg *Registry) VoteOutcome(ctx context.Context, person, id, item, vote string) (report VoteOutcome, ok bool, err error) {
+	var out VoteOutcome
 	var found bool
 	err = reg.queryActor(ctx, id, func(actor *MeetingActor) {
 		itemID := meeting.ItemID(item)

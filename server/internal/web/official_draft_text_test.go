@@ -17,12 +17,12 @@ import (
 type reportEditor struct {
 	*testDevice
 	path    string
-	current protocol.ReportText
+	current protocol.OfficialText
 }
 
 func (e *reportEditor) load() {
 	e.t.Helper()
-	e.current = protocol.ReportText{}
+	e.current = protocol.OfficialText{}
 	if status := e.callJSON("GET", e.path, nil, &e.current); status != http.StatusOK {
 		e.t.Fatalf("the text: %d", status)
 	}
@@ -38,7 +38,7 @@ func (e *reportEditor) passage(id string) protocol.Passage {
 
 func (e *reportEditor) write(id, text string) int {
 	e.t.Helper()
-	var next protocol.ReportText
+	var next protocol.OfficialText
 	status := e.callJSON("PUT", e.path, protocol.PassageChange{ID: id, ETag: e.passage(id).ETag, Text: text}, &next)
 	if status == http.StatusOK {
 		e.current = next
@@ -116,11 +116,11 @@ func TestEditGeneratedDocument(t *testing.T) {
 	if first.passage(heading).Text != "Nội dung 1. Báo cáo quý IV" || first.passage(own).Text != "Đoạn thêm." || len(first.current.PassagesWithDeletedSource) != 1 || first.current.PassagesWithDeletedSource[0].Text != "Thống nhất." {
 		t.Errorf("after the meeting went on: %+v", first.current)
 	}
-	var next protocol.ReportText
+	var next protocol.OfficialText
 	if status := d.callJSON("PUT", first.path, protocol.PassageChange{ID: place, ETag: first.passage(place).ETag, Undo: true}, &next); status != http.StatusOK {
 		t.Errorf("undo: status = %d, want 200", status)
 	}
-	next = protocol.ReportText{}
+	next = protocol.OfficialText{}
 	d.callJSON("PUT", first.path, protocol.PassageChange{ID: room, Undo: true}, &next)
 	if first.current = next; first.passage(place).Text != "Địa điểm: Phòng số 2." || len(next.PassagesWithDeletedSource) > 0 {
 		t.Errorf("taken back: %+v", next)

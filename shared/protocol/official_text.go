@@ -13,8 +13,8 @@ const (
 	MaxEditedTextBytes = 4 << 20 // total bytes of the edited passages
 )
 
-// ReportText is the text of a generated report as it will be printed, passage by passage.
-type ReportText struct {
+// OfficialText is the text of a generated report as it will be printed, passage by passage.
+type OfficialText struct {
 	Passages []Passage `json:"passages"`
 	// PassagesWithDeletedSource holds manually edited passages that were generated from meeting data that no longer
 	// exists. These passages are not printed.
@@ -25,7 +25,7 @@ type ReportText struct {
 
 // Passage returns the passage with the given ID. The ID may also name the empty place after a passage where text can be
 // added. Passages with a deleted source are not found.
-func (t ReportText) Passage(id string) (Passage, bool) {
+func (t OfficialText) Passage(id string) (Passage, bool) {
 	if i := slices.IndexFunc(t.Passages, func(p Passage) bool { return p.ID == id }); i >= 0 {
 		return t.Passages[i], true
 	}
@@ -36,7 +36,7 @@ func (t ReportText) Passage(id string) (Passage, bool) {
 }
 
 // CountToReview returns the number of edited passages whose generated text has changed or no longer exists.
-func (t ReportText) CountToReview() int {
+func (t OfficialText) CountToReview() int {
 	n := len(t.PassagesWithDeletedSource)
 	for _, p := range t.Passages {
 		if p.SourceChanged {

@@ -219,29 +219,29 @@ func (v Vote) CSV(w io.Writer) error {
 	}
 	r := v.Result
 	row(v.Translate("vote.title"), v.Voting.Plan.Question)
-	row(v.Translate("vote.paper.result"), v.resultSentence(r))
-	row(v.Translate("vote.paper.members"), strconv.Itoa(r.Members))
+	row(v.Translate("vote.record.result"), v.resultSentence(r))
+	row(v.Translate("vote.record.members"), strconv.Itoa(r.Members))
 	if !v.Voting.Plan.InAdvance { // nobody is present or absent in a written poll
-		row(v.Translate("vote.paper.present"), strconv.Itoa(r.Present))
+		row(v.Translate("vote.record.present"), strconv.Itoa(r.Present))
 	}
-	row(v.Translate("vote.paper.voters"), strconv.Itoa(r.Voters))
-	row(v.Translate("vote.paper.cast"), strconv.Itoa(r.Cast+r.InvalidBallots))
-	row(v.Translate("vote.paper.invalid"), strconv.Itoa(r.InvalidBallots))
+	row(v.Translate("vote.record.voters"), strconv.Itoa(r.Voters))
+	row(v.Translate("vote.record.cast"), strconv.Itoa(r.Cast+r.InvalidBallots))
+	row(v.Translate("vote.record.invalid"), strconv.Itoa(r.InvalidBallots))
 	if r.BlankBallots > 0 {
-		row(v.Translate("vote.paper.blank"), strconv.Itoa(r.BlankBallots))
+		row(v.Translate("vote.record.blank"), strconv.Itoa(r.BlankBallots))
 	}
 	for _, l := range v.nonVoterRows() {
 		row(l.label, strconv.Itoa(l.count))
 	}
 	row("")
-	head := []string{v.Translate("vote.paper.choice"), v.Translate("vote.paper.count")}
+	head := []string{v.Translate("vote.record.choice"), v.Translate("vote.record.count")}
 	if len(v.Voting.Plan.Poll.Grades) > 0 {
 		head = head[:1]
 		for _, g := range v.Voting.Plan.Poll.Grades {
 			head = append(head, v.translatePhrase(g.LabelPhrase()))
 		}
 	}
-	row(append(head, v.Translate("vote.paper.note"))...)
+	row(append(head, v.Translate("vote.record.note"))...)
 	for _, l := range v.resultRows() {
 		cells := []string{l.label}
 		if l.grades == nil {
@@ -254,7 +254,7 @@ func (v Vote) CSV(w io.Writer) error {
 	}
 	if all := v.votersWithPublicBallots(); len(all) > 0 {
 		row("")
-		row(v.Translate("vote.paper.name"), v.Translate("vote.paper.position"), v.Translate("vote.paper.choice"), v.Translate("vote.remark_of"))
+		row(v.Translate("vote.record.name"), v.Translate("vote.record.position"), v.Translate("vote.record.choice"), v.Translate("vote.remark_of"))
 		for _, who := range all {
 			row(v.name(who), v.People[who].FullPosition(), v.choiceText(who), v.ballot(who).Remark)
 		}

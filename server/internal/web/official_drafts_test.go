@@ -36,14 +36,14 @@ func TestOnlyInvitationIsGeneratedBeforeMeetingStarts(t *testing.T) { // [H31]
 		}
 		return data
 	}
-	if data := get(protocol.ReportInvitation + ".pdf"); !bytes.HasPrefix(data, []byte("%PDF-")) {
+	if data := get(protocol.DraftInvitation + ".pdf"); !bytes.HasPrefix(data, []byte("%PDF-")) {
 		t.Errorf("the invitation begins with %q", data[:min(8, len(data))])
 	}
 	d.expectError("GET", path+"minutes.pdf", nil, http.StatusConflict, string(meeting.BadState))
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	chair.runCommand(testMeetingID, meeting.RecordPresence{As: "present"})
 	chair.runCommand(testMeetingID, meeting.OpenSitting{})
-	for _, name := range []string{protocol.ReportMinutes, protocol.ReportNotice, protocol.ReportAttendance, protocol.ReportInvitation} {
+	for _, name := range []string{protocol.DraftMinutes, protocol.DraftNotice, protocol.DraftAttendance, protocol.DraftInvitation} {
 		if data := get(name + ".docx"); !bytes.HasPrefix(data, []byte("PK")) || !bytes.Equal(data, get(name+".docx")) {
 			t.Errorf("%s begins with %q, or differs between two requests", name, data[:min(8, len(data))])
 		}
@@ -61,11 +61,11 @@ func TestOnlyInvitationIsGeneratedBeforeMeetingStarts(t *testing.T) { // [H31]
 // checkFileNames checks that file names have the kind, the date and a number that the secretary typed. [H31]
 func checkFileNames(t *testing.T, d *testDevice, path string) {
 	t.Helper()
-	var text protocol.ReportText
+	var text protocol.OfficialText
 	d.callJSON("GET", path+"minutes/text", nil, &text)
 	for _, p := range text.Passages {
 		if p.ID == "number" {
-			d.callJSON("PUT", path+"minutes/text", protocol.PassageChange{ID: p.ID, ETag: p.ETag, Text: "07/BB-UBND"}, &protocol.ReportText{})
+			d.callJSON("PUT", path+"minutes/text", protocol.PassageChange{ID: p.ID, ETag: p.ETag, Text: "07/BB-UBND"}, &protocol.OfficialText{})
 		}
 	}
 	for name, want := range map[string]string{"minutes.pdf": `bien-ban_07-BB-UBND_20\d\d-\d\d-\d\d\.pdf`, "minutes.docx?item=a": `bien-ban-noi-dung-1_20[\d-]+\.docx`,
@@ -111,8 +111,8 @@ func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 	if _, text := d.readResponse("PUT", "/v1/templates/minutes?name=x.doc", strings.NewReader(`{\rtf1 x}`)); !strings.Contains(text, "libreoffice_missing") {
 		t.Errorf("a .doc file on a server without LibreOffice: %s", text)
 	}
-	var all protocol.ReportTemplates
-	if d.callJSON("GET", "/v1/templates", nil, &all); len(all.Templates) != 1 || all.Templates[0].ReportKind != protocol.ReportMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].UploaderName == "" {
+	var all protocol.OfficialTemplates
+	if d.callJSON("GET", "/v1/templates", nil, &all); len(all.Templates) != 1 || all.Templates[0].ReportKind != protocol.DraftMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].UploaderName == "" {
 		t.Errorf("the templates: %+v", all)
 	}
 	status, data := d.readResponse("GET", path+"minutes.docx?custom_template", nil)
