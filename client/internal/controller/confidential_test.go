@@ -120,7 +120,7 @@ func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 			d.waitFor("the bookmark", func() bool { return len(d.annotatedPages(shelf.MeetingID)) > 0 })
 
 			secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetDocumentHandling{Item: m.item, Document: copied, Handling: meeting.Handling{Watermark: true}}))
-			d.waitFor("the open document to close", open.IsBlocked)
+			d.waitFor("the open document to close", open.IsWithheld)
 			if seesRules {
 				d.waitFor("the watermarked copy", func() bool {
 					_, err := d.Device.CurrentLogin().Session.DocumentInfo(t.Context(), session.DocumentRef{Meeting: m.id, Item: m.item, Hash: hash})
@@ -162,7 +162,7 @@ func TestBlockedDocumentIsNotWaitingForItsDownload(t *testing.T) { // [A23]
 	secretary.waitFor("the rules", func() bool { return secretary.Agenda.Meeting(plain.id).Status.PendingCommands == 0 })
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(plain.id)
-	d.waitFor("the refusal", func() bool { return d.Device.SessionView().IsFileBlocked(plain.documentHash) })
+	d.waitFor("the refusal", func() bool { return d.Device.SessionView().IsFileWithheld(plain.documentHash) })
 	d.waitFor("an empty counter", func() bool { return d.Agenda.Meeting(plain.id).Status.TotalDocuments == 0 })
 }
 
@@ -189,7 +189,7 @@ func TestOnlineOnlyDocumentIsNeverStored(t *testing.T) {
 	r.Stop()
 	reader.waitFor("the document to close", func() bool {
 		v := reader.Reader.View(m.id)
-		return v.DocumentHash == "" && v.Document.BlockedCode == session.CodeOnlineOnly
+		return v.DocumentHash == "" && v.Document.WithheldCode == session.CodeOnlineOnly
 	})
 	r.Start()
 	reader.Device.CurrentLogin().Session.Redial()

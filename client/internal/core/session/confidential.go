@@ -124,7 +124,7 @@ func (s *Session) deleteCachedFile(hash string, withWatermarked bool) error {
 func (s *Session) MeetingListFetchCount() int64 { return s.meetingListFetchCount.Load() }
 
 // CheckRules asks the server whether a file is confidential in another place, which the device may not see, and updates
-// View.BlockedDocuments ([A23]). Without an answer nothing changes, and MeetingListFetchCount increases after a delay or
+// View.WithheldDocuments ([A23]). Without an answer nothing changes, and MeetingListFetchCount increases after a delay or
 // after the next connection, so that the caller checks again.
 func (s *Session) CheckRules(ctx context.Context, r DocumentRef) {
 	if s.checkRulesOnce(ctx, r) != nil && s.isConnected() {
@@ -141,40 +141,40 @@ func (s *Session) checkRulesOnce(ctx context.Context, r DocumentRef) error {
 	case isTemporary(err):
 		return err
 	case CodeOf(err) == string(meeting.ConfidentialElsewhere):
-		s.blockDocument(r)
-	case s.View().BlockedDocuments[r]:
-		s.setBlocked(r, false)
+		s.withholdDocument(r)
+	case s.View().WithheldDocuments[r]:
+		s.setWithheld(r, false)
 	}
 	return nil
 }
 
-// blockDocument deletes a file that the server refuses. It keeps a watermarked copy that belongs to another place.
-func (s *Session) blockDocument(r DocumentRef) {
+// withholdDocument deletes a file that the server refuses. It keeps a watermarked copy that belongs to another place.
+func (s *Session) withholdDocument(r DocumentRef) {
 	v := s.View()
-	if v.BlockedDocuments[r] {
+	if v.WithheldDocuments[r] {
 		return
 	}
 	hasOwnRules := slices.ContainsFunc(v.Meetings[r.Meeting].Contents[r.Item].Documents, func(d meeting.Document) bool {
 		return d.Handling.IsConfidential() && slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == r.Hash })
 	})
 	_ = s.deleteCachedFile(r.Hash, hasOwnRules) // it must close even if the disk fails; the cache retries
-	s.setBlocked(r, true)
+	s.setWithheld(r, true)
 	s.RefreshMeetingList() // the rules may have been lifted since the refusal
 }
 
-func (s *Session) setBlocked(r DocumentRef, isBlocked bool) {
+func (s *Session) setWithheld(r DocumentRef, isWithheld bool) {
 	s.update(func(*followUpActions) {
-		if s.blockedDocuments = copyMapWithEntry(s.blockedDocuments, r, true); !isBlocked {
-			delete(s.blockedDocuments, r)
+		if s.withheldDocuments = copyMapWithEntry(s.withheldDocuments, r, true); !isWithheld {
+			delete(s.withheldDocuments, r)
 			s.documentDownloads.removeDocument(r.Hash)
 		}
 	})
 	trySignal(s.wakePrefetchLoop)
 }
 
-// IsFileBlocked reports whether a file is in BlockedDocuments, in any place. Its text and cover must not be shown.
-func (v View) IsFileBlocked(hash string) bool {
-	for r := range v.BlockedDocuments {
+// IsFileWithheld reports whether a file is in WithheldDocuments, in any place. Its text and cover must not be shown.
+func (v View) IsFileWithheld(hash string) bool {
+	for r := range v.WithheldDocuments {
 		if r.Hash == hash {
 			return true
 		}
@@ -182,9 +182,9 @@ func (v View) IsFileBlocked(hash string) bool {
 	return false
 }
 
-// BlockedCode returns why a document with these rules cannot be shown now: protocol.CodeRecalled or CodeOnlineOnly. It
+// WithheldCode returns why a document with these rules cannot be shown now: protocol.CodeRecalled or CodeOnlineOnly. It
 // returns "" if it can be shown.
-func (v View) BlockedCode(meetingID string, item meeting.ItemID, rules meeting.Handling) string {
+func (v View) WithheldCode(meetingID string, item meeting.ItemID, rules meeting.Handling) string {
 	switch {
 	case !rules.IsConfidential():
 	case v.Meetings[meetingID].IsRecalled(item, rules):

@@ -70,12 +70,12 @@ func TestBlockEndsAfterAnUnansweredCheck(t *testing.T) { // [A23]
 		f.configure(func() { f.infoErrorCode = protocol.CodeUnavailable })
 		s.RefreshMeetingList()
 		time.Sleep(time.Minute)
-		if !s.View().BlockedDocuments[ref] {
+		if !s.View().WithheldDocuments[ref] {
 			t.Fatal("the block ended without an answer")
 		}
 		f.configure(func() { f.infoErrorCode = "" })
 		time.Sleep(time.Minute)
-		if s.View().BlockedDocuments[ref] {
+		if s.View().WithheldDocuments[ref] {
 			t.Error("the block remains")
 		}
 	})
@@ -89,7 +89,7 @@ func TestFailedDeletionOfBlockedFileIsRetried(t *testing.T) { // [A23]
 		f.configure(func() { f.infoErrorCode = string(meeting.ConfidentialElsewhere) })
 		s.CheckRules(t.Context(), ref)
 		time.Sleep(time.Minute)
-		if !s.View().BlockedDocuments[ref] {
+		if !s.View().WithheldDocuments[ref] {
 			t.Error("the document is not blocked")
 		}
 		lists := s.MeetingListFetchCount()

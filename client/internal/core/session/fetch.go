@@ -329,7 +329,7 @@ func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p 
 	} else if CodeOf(err) == protocol.CodeSignInRequired {
 		s.onUnauthorized()
 	} else if CodeOf(err) == string(meeting.ConfidentialElsewhere) && p.key() == documentInfoPart(p.ref).key() {
-		s.blockDocument(p.ref) // not for other parts: an anchor map is also refused because of the earlier version
+		s.withholdDocument(p.ref) // not for other parts: an anchor map is also refused because of the earlier version
 	}
 	s.mu.Lock()
 	f.data, f.err = data, err

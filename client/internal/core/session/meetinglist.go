@@ -74,7 +74,7 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 		}
 	})
 	err = s.deleteRecalledFiles(ctx, list.Recalled) // first, because the checks take one request each
-	for r := range s.View().BlockedDocuments {
+	for r := range s.View().WithheldDocuments {
 		err = errors.Join(err, s.checkRulesOnce(ctx, r))
 	}
 	return err

@@ -306,7 +306,7 @@ func (s *Session) updateDownloadProgress() {
 	}
 	for w := range documentsByPriority(s.prefetchLookup(), s.opt.Me.ID, s.subscribedMeetingIDs) {
 		hash, pages := w.ref.Hash, w.page
-		if s.isErased(hash) || s.rulesOf(hash).mustNotStore || s.blockedDocuments[w.ref] {
+		if s.isErased(hash) || s.rulesOf(hash).mustNotStore || s.withheldDocuments[w.ref] {
 			continue
 		}
 		have, counted := s.documentDownloads.cachedPagesByHash[hash]

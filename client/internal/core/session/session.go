@@ -104,7 +104,7 @@ type Session struct {
 	retry                  commandRetryState
 	documentDownloads      documentDownloadState
 	rendererVersions       rendererVersions
-	blockedDocuments       map[DocumentRef]bool // replaced, not modified
+	withheldDocuments      map[DocumentRef]bool // replaced, not modified
 	meetingListFetchCount  atomic.Int64
 	rulesByHash            atomic.Pointer[map[string]fileRules] // only confidential files; the map is never modified
 	ink                    liveAnnotationState

@@ -64,8 +64,8 @@ type View struct {
 	// IsClockInDoubt is true while the server's clock may be wrong.
 	IsClockInDoubt bool
 
-	// BlockedDocuments has the documents that the server refused because their file is confidential in another place.
-	BlockedDocuments map[DocumentRef]bool
+	// WithheldDocuments has the documents that the server refused because their file is confidential in another place.
+	WithheldDocuments map[DocumentRef]bool
 
 	Roster roster.State
 	// MeetingList holds the user's meetings. MeetingListLoaded is false until the list has been loaded from the server

@@ -30,7 +30,7 @@ func (l *changesLoad) refusal(v session.View) error {
 			return device.NewError(protocol.CodeNotFound)
 		case v.Roster.ErasedFiles[hash]:
 			return device.NewError(session.CodeErased)
-		case handlingOf(m, l.ref.Item, hash).IsConfidential() || v.IsFileBlocked(hash):
+		case handlingOf(m, l.ref.Item, hash).IsConfidential() || v.IsFileWithheld(hash):
 			return device.NewError(protocol.CodeConfidential)
 		}
 	}

@@ -47,7 +47,7 @@ type documentLoadResult struct {
 func (svc *Service) Document(meetingID string, item meeting.ItemID, hash string) (d *Document, err error) {
 	view := svc.device.SessionView()
 	rules := handlingOf(view.Meetings[meetingID], item, hash)
-	if code := view.BlockedCode(meetingID, item, rules); code != "" {
+	if code := view.WithheldCode(meetingID, item, rules); code != "" {
 		return nil, device.NewError(code)
 	}
 	_, isAnswer := view.Meetings[meetingID].AnswerFileName(view.Me.ID, hash)
@@ -83,7 +83,7 @@ func (svc *Service) getOrLoadDocument(ref session.DocumentRef, rules meeting.Han
 	case login == nil || !allowed:
 		delete(svc.documentLoads, key)
 		return nil, device.NewError(protocol.CodeNotFound)
-	case view.BlockedDocuments[ref]:
+	case view.WithheldDocuments[ref]:
 		delete(svc.documentLoads, key)
 		return nil, device.NewError(string(meeting.ConfidentialElsewhere))
 	}
@@ -229,11 +229,11 @@ func (d *Document) refreshSignatures() {
 	d.device.MarkChanged()
 }
 
-// IsBlocked reports whether the file has become confidential in another place, and must be closed. It may ask the server
+// IsWithheld reports whether the file has become confidential in another place, and must be closed. It may ask the server
 // in the background; the device notifies its subscribers if the result changes.
-func (d *Document) IsBlocked() bool {
+func (d *Document) IsWithheld() bool {
 	d.checkRulesIfDue()
-	return d.session.View().BlockedDocuments[d.ref]
+	return d.session.View().WithheldDocuments[d.ref]
 }
 
 func (d *Document) checkRulesIfDue() {

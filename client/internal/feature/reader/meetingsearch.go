@@ -181,7 +181,7 @@ func removeWithdrawnHits(s meeting.State, view session.View, m protocol.MeetingM
 	left := slices.DeleteFunc(slices.Clone(m.Hits), func(h protocol.MeetingHit) bool {
 		d, _ := s.Contents[meeting.ItemID(h.Item)].Document(meeting.DocumentID(h.Document))
 		v, _ := d.Version(h.Version)
-		return index.IsWithdrawn(s, view.Roster.ErasedFiles, h) || h.In == protocol.HitInPage && view.IsFileBlocked(cmp.Or(h.Hash, v.Hash))
+		return index.IsWithdrawn(s, view.Roster.ErasedFiles, h) || h.In == protocol.HitInPage && view.IsFileWithheld(cmp.Or(h.Hash, v.Hash))
 	})
 	if len(left) < len(m.Hits) {
 		m.Hits, m.Pages = left, countPageHits(left)

@@ -68,7 +68,7 @@ func (c meetingContext) fillDocument(out *View) {
 	shown, _ := d.Version(pos.Place.Version)
 	out.Document = c.BuildDocumentRow(pos.Item, d)
 	out.DocumentHash, out.Page, out.PageCount = shown.Hash, pos.Place.Page, shown.Pages
-	if out.IsErased = c.View.Roster.ErasedFiles[shown.Hash]; out.IsErased || out.Document.BlockedCode != "" {
+	if out.IsErased = c.View.Roster.ErasedFiles[shown.Hash]; out.IsErased || out.Document.WithheldCode != "" {
 		out.DocumentHash = ""
 	}
 	out.HasNewerVersion = d.LatestVersion().Number > shown.Number

@@ -157,7 +157,7 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 	v, m := search.view, view.Meetings[meetingID]
 	issued := issuedVersions(m, view.Me.ID)
 	for _, h := range search.hits {
-		if view.Roster.ErasedFiles[h.Hash] || view.IsFileBlocked(h.Hash) || handlingOf(m, h.Position.Item, h.Hash).IsConfidential() {
+		if view.Roster.ErasedFiles[h.Hash] || view.IsFileWithheld(h.Hash) || handlingOf(m, h.Position.Item, h.Hash).IsConfidential() {
 			continue
 		}
 		group := DocumentSearchHits{Hash: h.Hash}

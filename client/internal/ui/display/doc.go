@@ -53,8 +53,8 @@ const SearchDebounceDelay = 450 * time.Millisecond
 type Document interface {
 	pageview.Source
 	Hash() string
-	// IsBlocked reports whether the document may no longer be shown. Loading it again gives the reason.
-	IsBlocked() bool
+	// IsWithheld reports whether the document may no longer be shown. Loading it again gives the reason.
+	IsWithheld() bool
 	Outline() []protocol.OutlineEntry
 	// AllowsCopyingText reports whether the author of the document allows copying its text.
 	AllowsCopyingText() bool

@@ -42,7 +42,7 @@ func DocumentCard(d agenda.DocumentRow, shouldBeOnDevice bool, onTap func()) fyn
 // ConfidentialLabel returns the short label of a confidential document, or "" for an ordinary one.
 func ConfidentialLabel(d agenda.DocumentRow) string {
 	switch {
-	case d.BlockedCode == protocol.CodeRecalled:
+	case d.WithheldCode == protocol.CodeRecalled:
 		return i18n.T("handling.recalled")
 	case d.Handling.Grade != "":
 		return i18n.T("handling.label_secret")

@@ -65,7 +65,7 @@ func Open(dir string, policy sandbox.Policy, log *slog.Logger) (*Engine, error) 
 		runWorker:     sandbox.RunAtLowPriority,
 		turn:          make(chan struct{}, 1),
 	}
-	if !e.IsAvailable() && !e.tesseract.IsBlocked {
+	if !e.IsAvailable() && !e.tesseract.LacksSandbox {
 		log.Warn("Tesseract with Vietnamese is not installed: scanned pages cannot be searched. On Debian: " + InstallCommand)
 	}
 	return e, nil

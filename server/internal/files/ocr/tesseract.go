@@ -35,7 +35,7 @@ type Capabilities struct {
 	Tesseract     bool
 	HasVietnamese bool // Tesseract's language data "vie"
 	HasSandbox    bool // bubblewrap: no network and no access to tenant files
-	IsBlocked     bool // the sandbox is required and does not work, so Tesseract does not run and HasVietnamese is false
+	LacksSandbox  bool // the sandbox is required and does not work, so Tesseract does not run and HasVietnamese is false
 }
 
 // tesseract runs the program of that name. Its fields are exported because it is sent to the worker as JSON.
@@ -58,7 +58,7 @@ func findTesseract(dir string, policy sandbox.Policy, log *slog.Logger) tesserac
 		if path, err := exec.LookPath(name); err == nil {
 			bwrap, err := sandbox.Confine(dir, "text recognition", policy, log)
 			if err != nil {
-				return tesseract{Dir: dir, Capabilities: Capabilities{Tesseract: true, IsBlocked: true}}
+				return tesseract{Dir: dir, Capabilities: Capabilities{Tesseract: true, LacksSandbox: true}}
 			}
 
 			t := tesseract{Path: path, Dir: dir, Prefix: slices.Concat(bwrap, sandbox.ResourceLimits(resourceLimits...))}

@@ -173,8 +173,8 @@ func findingCases() []struct {
 
 		{checkConverters(allConverters), stateGood, "whole"},
 		{checkConverters(office.Capabilities{HasSandbox: true}), stateWarning, "none"},
-		{checkConverters(office.Capabilities{LibreOffice: true, IsBlocked: true}), protocol.HealthCheckBad, "blocked"},
-		{checkOCR(ocr.Capabilities{Tesseract: true, IsBlocked: true}), protocol.HealthCheckBad, "blocked"},
+		{checkConverters(office.Capabilities{LibreOffice: true, LacksSandbox: true}), protocol.HealthCheckBad, "blocked"},
+		{checkOCR(ocr.Capabilities{Tesseract: true, LacksSandbox: true}), protocol.HealthCheckBad, "blocked"},
 		{checkConverters(office.Capabilities{LibreOffice: true}), stateWarning, "open"},
 		{checkConverters(office.Capabilities{LibreOffice: true, HasSandbox: true, HasFaketime: true, HasCarlitoFont: true}), stateWarning, "lacks"},
 

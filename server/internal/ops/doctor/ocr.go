@@ -8,7 +8,7 @@ func checkOCR(tools ocr.Capabilities) Finding {
 	switch {
 	case !tools.Tesseract:
 		return warningFinding(id, "missing", ocr.InstallCommand)
-	case tools.IsBlocked:
+	case tools.LacksSandbox:
 		return failedFinding(id, "blocked")
 	case !tools.HasVietnamese:
 		return warningFinding(id, "no_vietnamese", ocr.InstallCommand)

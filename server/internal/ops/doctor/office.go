@@ -15,7 +15,7 @@ func checkConverters(tools office.Capabilities) Finding {
 		}
 	}
 	switch {
-	case tools.IsBlocked:
+	case tools.LacksSandbox:
 		return failedFinding(id, "blocked")
 	case !tools.LibreOffice:
 		return warningFinding(id, "none", office.InstallCommand)

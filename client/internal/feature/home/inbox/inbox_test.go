@@ -30,7 +30,7 @@ func TestWhatIsNotForTheUserHasNoRow(t *testing.T) {
 		return Sources{Updates: []agenda.ReadingListEntry{{Kind: agenda.UpdateKindVersion, Document: d}}}
 	}
 	for name, s := range map[string]Sources{
-		"recalled":            version(agenda.DocumentRow{Title: "X", BlockedCode: protocol.CodeRecalled}),
+		"recalled":            version(agenda.DocumentRow{Title: "X", WithheldCode: protocol.CodeRecalled}),
 		"erased":              version(agenda.DocumentRow{Title: "X", IsErased: true}),
 		"restricted item":     {Updates: []agenda.ReadingListEntry{{Kind: agenda.UpdateKindItem, ItemNumber: "5"}}},
 		"not an auditor":      {Meetings: agenda.MeetingsView{Maintenance: agenda.MaintenanceAlerts{PINGuessing: true}}},

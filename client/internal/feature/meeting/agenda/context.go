@@ -94,7 +94,7 @@ func (c MeetingContext) Status() Status {
 	for _, content := range c.State.Contents {
 		for _, d := range content.Documents {
 			hash := d.LatestVersion().Hash
-			if c.View.Roster.ErasedFiles[hash] || c.View.IsFileBlocked(hash) {
+			if c.View.Roster.ErasedFiles[hash] || c.View.IsFileWithheld(hash) {
 				continue
 			}
 			progress, isPrefetched := c.View.DownloadProgressByHash[hash]
@@ -140,7 +140,7 @@ func (c MeetingContext) BuildDocumentRow(item meeting.ItemID, d meeting.Document
 		PageCount: v.Pages, SizeBytes: v.Bytes, Progress: c.View.DownloadProgressByHash[v.Hash]}
 	row.Progress.TotalPages = v.Pages
 	row.UploadedAt, row.AddedAfterClose, row.IsErased = v.At, d.AddedAfterClose, c.View.Roster.ErasedFiles[v.Hash]
-	row.Handling, row.BlockedCode = d.Handling, c.View.BlockedCode(c.ID, item, d.Handling)
+	row.Handling, row.WithheldCode = d.Handling, c.View.WithheldCode(c.ID, item, d.Handling)
 	if p, ok := c.View.Notes[c.ID].ReadingPosition(meeting.LayerID{Item: item, Document: d.ID}); ok {
 		row.LastReadPage, row.LastReadVersion = p.Page, max(p.Version, p.OtherVersions[0])
 	}

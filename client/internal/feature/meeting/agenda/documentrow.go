@@ -30,13 +30,13 @@ type DocumentRow struct {
 	AddedAfterClose bool
 	// IsErased is true if the file of the latest version was erased.
 	IsErased bool
-	// Handling holds the rules of a confidential document. BlockedCode is the error code if they forbid showing it now.
-	Handling    meeting.Handling
-	BlockedCode string
+	// Handling holds the rules of a confidential document. WithheldCode is the error code if they forbid showing it now.
+	Handling     meeting.Handling
+	WithheldCode string
 }
 
 // MayBeStored reports whether the device may download the document for offline reading.
-func (d DocumentRow) MayBeStored() bool { return !d.Handling.NoOffline && d.BlockedCode == "" }
+func (d DocumentRow) MayBeStored() bool { return !d.Handling.NoOffline && d.WithheldCode == "" }
 
 // HasOpenedLatest reports whether the user has opened the latest version.
 func (d DocumentRow) HasOpenedLatest() bool {
@@ -57,7 +57,7 @@ func (d DocumentRow) sortKeyUnopenedFirst() int {
 }
 
 // IsWithdrawn reports whether the document was recalled or erased.
-func (d DocumentRow) IsWithdrawn() bool { return d.IsErased || d.BlockedCode == protocol.CodeRecalled }
+func (d DocumentRow) IsWithdrawn() bool { return d.IsErased || d.WithheldCode == protocol.CodeRecalled }
 
 // isReadToEnd allows for the last two pages being shown side by side.
 func (d DocumentRow) isReadToEnd() bool {

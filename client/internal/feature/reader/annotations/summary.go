@@ -44,7 +44,7 @@ func (svc *Service) Summary(meetingID string) Summary {
 	})
 	for _, item := range items {
 		for i, d := range item.Documents {
-			item.Documents[i].IsConfidential = d.IsConfidential || slices.ContainsFunc(d.Pages, func(p notesummary.Page) bool { return v.IsFileBlocked(p.Hash) })
+			item.Documents[i].IsConfidential = d.IsConfidential || slices.ContainsFunc(d.Pages, func(p notesummary.Page) bool { return v.IsFileWithheld(p.Hash) })
 		}
 	}
 	return Summary{s.State.Exists(), offersSpeakingNotes(s.State), items}

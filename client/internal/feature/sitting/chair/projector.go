@@ -124,7 +124,7 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	out.PresenterIsReporter = p.PresenterName != "" && !p.PresenterIsAbsent && s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
 	out.Vote = votes.BuildVoteOnProjector(v, meetingID, deviceTime, s.Current)
 	d, ok := s.Contents[p.Position.Item].Document(p.Position.Place.Document)
-	if shown, _ := d.Version(p.Position.Place.Version); ok && !v.Roster.ErasedFiles[shown.Hash] && v.BlockedCode(meetingID, p.Position.Item, d.Handling) == "" {
+	if shown, _ := d.Version(p.Position.Place.Version); ok && !v.Roster.ErasedFiles[shown.Hash] && v.WithheldCode(meetingID, p.Position.Item, d.Handling) == "" {
 		out.Document = c.BuildDocumentRow(p.Position.Item, d)
 		out.DocumentHash, out.Page, out.PageCount = shown.Hash, p.Position.Place.Page, shown.Pages
 	}

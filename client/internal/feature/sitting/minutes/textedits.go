@@ -181,9 +181,9 @@ func (t *TextEdits) Revert(id string) {
 func (t *TextEdits) KeepMine(id string) {
 	p, _ := t.text.Passage(id)
 	old := t.pendingEdit(id)
-	wasBlocked := old != nil && (old.conflict || old.errorCode != "")
+	wasWithheld := old != nil && (old.conflict || old.errorCode != "")
 	e := t.edit(id)
-	e.Unreviewed = wasBlocked
+	e.Unreviewed = wasWithheld
 	e.rebase(p)
 }
 

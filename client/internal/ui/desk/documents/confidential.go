@@ -60,7 +60,7 @@ func (d *Section) handlingMenu(doc agenda.DocumentRow) []widget.MenuItem {
 		menu = append(menu, widget.MenuItem{Icon: icons.Monitor, Label: i18n.T("handling.deliveries"), Run: func() {
 			pages.OpenDeliveries(d.meeting.ID, doc.Item, doc.ID, doc.Title, func() bool {
 				_, now, _ := d.findDocument(doc.Item, doc.ID)
-				return now.BlockedCode == protocol.CodeRecalled
+				return now.WithheldCode == protocol.CodeRecalled
 			})
 		}})
 	}

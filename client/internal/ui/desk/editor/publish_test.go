@@ -56,11 +56,11 @@ func TestNextStepLeadsFromAnEmptyDraftToSending(t *testing.T) {
 		b.Host.Refresh()
 		b.PressButton(i18n.T("desk.step_send"))
 		b.PressButton(i18n.N("desk.step_send_to", 5))
-		if b.AssertCalls(); !b.ShowsText(i18n.T("desk.send_blocked")) || !b.ShowsText(i18n.N("desk.lacking_uploads", 1)) {
+		if b.AssertCalls(); !b.ShowsText(i18n.T("desk.send_not_ready")) || !b.ShowsText(i18n.N("desk.lacking_uploads", 1)) {
 			t.Error("the reason for not sending is not shown")
 		}
 		b.Fake.View.PublishProblems, b.Fake.View.CanPublish = nil, true
-		if b.Host.Refresh(); b.ShowsText(i18n.T("desk.send_blocked")) {
+		if b.Host.Refresh(); b.ShowsText(i18n.T("desk.send_not_ready")) {
 			t.Error("the reason is still shown after the upload")
 		}
 	})

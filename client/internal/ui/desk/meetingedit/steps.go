@@ -78,7 +78,7 @@ func (m *Session) Notices() []fyne.CanvasObject {
 		banners = append(banners, widget.NewBanner(widget.BannerNotice, m.Notice, i18n.T("common.close"), func() { m.SetNotice("") }))
 	}
 	if m.isSendRefused {
-		banners = append(banners, widget.NewBanner(widget.BannerNotice, i18n.T("desk.send_blocked"), i18n.T("common.close"), func() {
+		banners = append(banners, widget.NewBanner(widget.BannerNotice, i18n.T("desk.send_not_ready"), i18n.T("common.close"), func() {
 			m.isSendRefused = false
 			m.Host.Refresh()
 		}))

@@ -85,7 +85,7 @@ func TestMeetingAndDocumentNeedNoScrolling(t *testing.T) {
 func TestWithdrawnDocumentsHaveNoCover(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.MeetingView.Items = f.MeetingView.Items[1:2]
-	f.MeetingView.Items[0].Documents[0].IsErased, f.MeetingView.Items[0].Documents[1].BlockedCode = true, protocol.CodeRecalled
+	f.MeetingView.Items[0].Documents[0].IsErased, f.MeetingView.Items[0].Documents[1].WithheldCode = true, protocol.CodeRecalled
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if m := s.TopView().(*Page).data.Next; len(m.Covers)+m.DocumentCount > 0 {
 		t.Errorf("%+v", m)

@@ -62,7 +62,7 @@ func NewCache(source Source, c fyne.Canvas) *Cache {
 }
 
 // New returns the cover of a document, with a fixed size given at 100 % scale. It shows an icon until the image arrives,
-// and always for a confidential, blocked or erased document. onTap may be nil.
+// and always for a confidential, withheld or erased document. onTap may be nil.
 func (c *Cache) New(meetingID string, d agenda.DocumentRow, size fyne.Size, onTap func()) fyne.CanvasObject {
 	return c.NewWithCaption(meetingID, d, size, nil, onTap)
 }
@@ -73,7 +73,7 @@ func (c *Cache) NewWithCaption(meetingID string, d agenda.DocumentRow, size fyne
 	if caption != nil {
 		v.title, v.caption = "", widget.WithPadding(0, 4, caption) // a screen reader reads the caption
 	}
-	if d.Handling.IsConfidential() || d.BlockedCode != "" || d.IsErased || !c.source.HasCover(meetingID, d.Item, d.Hash) {
+	if d.Handling.IsConfidential() || d.WithheldCode != "" || d.IsErased || !c.source.HasCover(meetingID, d.Item, d.Hash) {
 		return v
 	}
 	x, y := c.canvas.PixelCoordinateForPosition(fyne.NewPos(theme.Scaled(size.Width)-2*inset, theme.Scaled(size.Height)-2*inset))

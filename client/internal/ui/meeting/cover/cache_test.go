@@ -42,7 +42,7 @@ func show(c *Cache, d agenda.DocumentRow) *view {
 
 func TestProtectedDocumentsAreNeverLoaded(t *testing.T) {
 	c, _ := newTestCache(t, &fakeSource{})
-	for _, d := range []agenda.DocumentRow{{Handling: meeting.Handling{Watermark: true}}, {BlockedCode: "recalled"}, {IsErased: true}} {
+	for _, d := range []agenda.DocumentRow{{Handling: meeting.Handling{Watermark: true}}, {WithheldCode: "recalled"}, {IsErased: true}} {
 		if show(c, d); len(c.entries) > 0 {
 			t.Fatalf("%+v is loaded", d)
 		}

@@ -83,7 +83,7 @@ func TestWithdrawnDocumentDisappearsBelowAPanel(t *testing.T) {
 	if !isDrawn() {
 		t.Fatal("the panel hides the document")
 	}
-	s.Fake.ReaderView.DocumentHash, s.Fake.ReaderView.Document.BlockedCode = "", "recalled"
+	s.Fake.ReaderView.DocumentHash, s.Fake.ReaderView.Document.WithheldCode = "", "recalled"
 	if s.Update(); isDrawn() {
 		t.Error("the recalled document is still drawn")
 	}

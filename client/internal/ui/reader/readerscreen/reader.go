@@ -211,7 +211,7 @@ func (r *Page) Model() any {
 // loadDocument loads the document of the page to show.
 func (r *Page) loadDocument() {
 	want, rules := r.readerView.DocumentHash, r.readerView.Document.Handling
-	if want == "" || rules != r.documentRules || r.doc != nil && r.doc.IsBlocked() {
+	if want == "" || rules != r.documentRules || r.doc != nil && r.doc.IsWithheld() {
 		r.documentRules, r.doc, r.documentHash, r.load = rules, nil, "", display.LoadRetry{}
 	}
 	if want == r.documentHash {
@@ -339,10 +339,10 @@ func (r *Page) drawRows() (top, middle, bottom fyne.CanvasObject) {
 		middle = pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("erase.chip"), "", nil))
 	case r.readerView.Position.IsZero():
 		middle = r.emptyState()
-	case r.readerView.Document.BlockedCode != "":
-		middle = pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.Lock, display.ConfidentialLabel(r.readerView.Document), i18n.Refusal(r.readerView.Document.BlockedCode), nil))
+	case r.readerView.Document.WithheldCode != "":
+		middle = pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.Lock, display.ConfidentialLabel(r.readerView.Document), i18n.Refusal(r.readerView.Document.WithheldCode), nil))
 	case device.ErrorCode(r.load.Err) == string(meeting.ConfidentialElsewhere): // it opens by itself once the rules are lifted
-		middle = pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("reader.blocked"), i18n.ErrorMessage(r.load.Err), nil))
+		middle = pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("reader.withheld"), i18n.ErrorMessage(r.load.Err), nil))
 	case r.load.Err != nil:
 		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, r.retry).WithIcon(icons.RefreshCw)
 		middle = pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(r.load.Err), again))

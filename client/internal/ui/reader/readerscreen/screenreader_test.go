@@ -41,12 +41,12 @@ func TestTextIsDroppedWhenDocumentBecomesConfidential(t *testing.T) {
 func TestBlockedDocumentGivesWayToTheReason(t *testing.T) { // [A23]
 	s, r := openWithScreenReader(t)
 	s.TopView().(*Page).openSidePanel = pagesPanel // it has its own scroll container
-	s.Fake.Doc.Blocked = true
+	s.Fake.Doc.Withheld = true
 	s.Fake.Doc, s.Fake.DocumentLoadErr = nil, device.NewError(string(meeting.ConfidentialElsewhere))
 	s.Update()
 	r.Update()
 	lines := strings.Join(r.Lines(), "\n")
-	if strings.Contains(lines, sampleSentence) || !strings.Contains(lines, i18n.T("reader.blocked")) || strings.Contains(lines, i18n.T("common.retry")) {
+	if strings.Contains(lines, sampleSentence) || !strings.Contains(lines, i18n.T("reader.withheld")) || strings.Contains(lines, i18n.T("common.retry")) {
 		t.Errorf("the screen has %q", r.Lines())
 	}
 }

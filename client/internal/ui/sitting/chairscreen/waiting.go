@@ -43,14 +43,14 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	add(w.Guests > 0, true, icons.LogIn, i18n.T("waiting.guests", w.Guests), s.openGuests)
 	add(len(s.announcements) > 0, true, icons.Bell, i18n.T("waiting.notices", len(s.announcements)), s.openAnnouncement)
 	add(vote.AnnouncedText != "", false, icons.Check, i18n.T("chair.last_result", vote.AnnouncedText), func() { s.votes.OpenVotePage(s.voteStatus().Announced) })
-	add(vote.Text != "", vote.IsBlocked, icons.Vote, vote.Text, func() { s.votes.OpenVotePage(s.voteStatus().Vote) })
-	if vote.Text != "" && (vote.IsBlocked || v.NextStep.FollowsVoteQuestion() || vote.HasResult && w.RequestsToSpeak == 0 || v.NextStep.Kind == chair.StepAnnounceResult) {
+	add(vote.Text != "", vote.HasObstacle, icons.Vote, vote.Text, func() { s.votes.OpenVotePage(s.voteStatus().Vote) })
+	if vote.Text != "" && (vote.HasObstacle || v.NextStep.FollowsVoteQuestion() || vote.HasResult && w.RequestsToSpeak == 0 || v.NextStep.Kind == chair.StepAnnounceResult) {
 		const maxRunes = 200 // about seven lines
 		row := &rows[len(rows)-1]
 		row.Title, row.ShowChevron = display.Truncate(row.Title, maxRunes), false // the chair reads it aloud, so it is not clamped
 		row.Subtitle = vote.Figures
 	}
-	if vote.Text != "" && !vote.IsBlocked && v.NextStep.Kind == chair.StepEnterTally {
+	if vote.Text != "" && !vote.HasObstacle && v.NextStep.Kind == chair.StepEnterTally {
 		rows[len(rows)-1].Subtitle = i18n.T("vote.chair.awaits_tally")
 	}
 	add(vote.HasVacantSeats, true, icons.RefreshCw, i18n.T("vote.chair.next_round"), func() {
@@ -179,7 +179,7 @@ func (s *Screen) includesRunningItem(i agenda.ItemRow) bool {
 
 // openTally opens the form for the counts, or the vote's page if something must be corrected first.
 func (s *Screen) openTally() {
-	if vote := s.voteStatus(); vote.IsBlocked {
+	if vote := s.voteStatus(); vote.HasObstacle {
 		s.votes.OpenVotePage(vote.Vote)
 	} else {
 		s.votes.OpenTallyForm(vote.Vote)

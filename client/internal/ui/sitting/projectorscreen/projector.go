@@ -77,7 +77,7 @@ type projectorModel struct {
 	Scale        float32
 	SlideIndex   int
 	ClockWidth   float32
-	IsBlocked    bool
+	IsWithheld   bool
 }
 
 // slideInterval applies to content that does not fit on the projector and is split into parts. It is how long each part
@@ -121,7 +121,7 @@ func (p *Page) Model() any {
 	m.Items = stripItemDetails(m.Items)
 	m.Document.Progress = session.DownloadProgress{}
 	m.Status = agenda.Status{ConnState: m.Status.ConnState}
-	return projectorModel{m, p.documentHash, scale, p.slideIndex(), p.speakerTime.NaturalWidth(), p.isBlocked()}
+	return projectorModel{m, p.documentHash, scale, p.slideIndex(), p.speakerTime.NaturalWidth(), p.isWithheld()}
 }
 
 // followClocks runs the timers of the speaker and the vote, and requests an update for the next slide.
@@ -142,7 +142,7 @@ func (p *Page) followClocks() {
 // new one is ready or has failed.
 func (p *Page) loadDocument() {
 	want := p.projectorView.DocumentHash
-	if rules := p.projectorView.Document.Handling; rules != p.documentRules || p.doc != nil && p.doc.IsBlocked() {
+	if rules := p.projectorView.Document.Handling; rules != p.documentRules || p.doc != nil && p.doc.IsWithheld() {
 		p.documentRules, p.doc, p.documentHash = rules, nil, ""
 	}
 	if want == "" {
@@ -162,7 +162,7 @@ func (p *Page) loadDocument() {
 	}
 }
 
-func (p *Page) isBlocked() bool {
+func (p *Page) isWithheld() bool {
 	return p.doc == nil && device.ErrorCode(p.load.Err) == string(meeting.ConfidentialElsewhere)
 }
 
@@ -263,8 +263,8 @@ func (p *Page) drawCurrentItem() fyne.CanvasObject {
 		return p.questionsCard()
 	case v.Page == 0:
 		return p.messageCard(v.Title, numberedTitle(v.Item), v.Item.Unit)
-	case p.isBlocked():
-		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("reader.blocked"))
+	case p.isWithheld():
+		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("reader.withheld"))
 	case p.doc == nil:
 		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("reader.loading"))
 	}

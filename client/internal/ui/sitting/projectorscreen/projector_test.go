@@ -76,10 +76,10 @@ func TestProjectorSaysWhyABlockedDocumentIsGone(t *testing.T) { // [A23]
 	f.ProjectorView = screentest.SampleProjector()
 	s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true}, projectorSizes[0])
 	s.Update()
-	f.Doc.Blocked = true
+	f.Doc.Withheld = true
 	f.Doc, f.DocumentLoadErr = nil, device.NewError(string(meeting.ConfidentialElsewhere))
 	s.Update()
-	if !s.ShowsText(i18n.T("reader.blocked")) {
+	if !s.ShowsText(i18n.T("reader.withheld")) {
 		t.Error("no reason is shown")
 	}
 }

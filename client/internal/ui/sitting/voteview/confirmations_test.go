@@ -50,7 +50,7 @@ func TestChairConfirmationsShowNumbers(t *testing.T) {
 func TestStatusSaysWhyAVoteCannotBeOpened(t *testing.T) {
 	row := voteRow(func(r *votes.VoteRow) { r.State, r.Obstacle = meeting.Prepared, meeting.NeedsAmendedText })
 	c, _ := showChairPanel(t, &fakeVotePanelActions{view: votesView(row)}, lightTheme, tabletSize, nil)
-	if s := c.Status(row.Vote); !s.IsBlocked || s.Text != i18n.Refusal(string(meeting.NeedsAmendedText)) {
+	if s := c.Status(row.Vote); !s.HasObstacle || s.Text != i18n.Refusal(string(meeting.NeedsAmendedText)) {
 		t.Errorf("%+v", s)
 	}
 }

@@ -15,8 +15,8 @@ type Status struct {
 	Vote agenda.VoteRef // zero if the running item has no vote
 	// Text is the count while the vote is open, then the result, and otherwise the question.
 	Text string
-	// IsBlocked means that the vote cannot be opened. Text then says why.
-	IsBlocked bool
+	// HasObstacle means that the vote cannot be opened. Text then says why.
+	HasObstacle bool
 	// HasVacantSeats means that an election can go to a further round.
 	HasVacantSeats bool
 	HasResult      bool // Text is the result
@@ -65,7 +65,7 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 			s.Text = i18n.JoinWithDots(s.Text, i18n.N("vote.chair.loading_count", vote.LoadingCount))
 		}
 	case vote.Obstacle != "":
-		s.Text, s.IsBlocked = obstacleText(vote), true
+		s.Text, s.HasObstacle = obstacleText(vote), true
 	case vote.Result != nil:
 		s.Text, s.HasResult = translatePhrase(vote.Result.Sentence), true
 		if vote.State == meeting.Tallied {

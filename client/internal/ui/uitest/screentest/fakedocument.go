@@ -20,7 +20,7 @@ type FakeDocument struct {
 	FailRendering  bool
 	CopyForbidden  bool // copying is forbidden
 	PageText       protocol.PageText
-	Blocked        bool
+	Withheld       bool
 	TextReplaced   bool
 	CommentList    []protocol.Comment
 	SignatureList  []protocol.Signature
@@ -33,7 +33,7 @@ func (p *FakeDocument) WasTextReplaced(int) bool { return p.TextReplaced }
 
 func (p *FakeDocument) Hash() string { return p.ContentHash }
 
-func (p *FakeDocument) IsBlocked() bool { return p.Blocked }
+func (p *FakeDocument) IsWithheld() bool { return p.Withheld }
 
 func (p *FakeDocument) Pages() int { return p.PageCount }
 

@@ -13,7 +13,7 @@ type Capabilities struct {
 	LibreOffice    bool
 	HasHEICDecoder bool // libheif's decoder
 	HasSandbox     bool // bubblewrap: no network and no access to tenant files
-	IsBlocked      bool // the sandbox is required and does not work, so LibreOffice and libheif do not run
+	LacksSandbox   bool // the sandbox is required and does not work, so LibreOffice and libheif do not run
 	HasFaketime    bool // date fields show the file's save date
 	HasCarlitoFont bool // Carlito, the substitute for Calibri
 }
@@ -24,7 +24,7 @@ func (c *Converter) Capabilities() Capabilities {
 		LibreOffice:    c.libreOfficePath != "",
 		HasHEICDecoder: c.heicDecoderPath != "",
 		HasSandbox:     c.sandbox.bwrapPrefix != nil,
-		IsBlocked:      c.sandbox.isBlocked,
+		LacksSandbox:   c.sandbox.lacksSandbox,
 		HasFaketime:    c.sandbox.faketimePath != "",
 		HasCarlitoFont: c.installedFonts == nil || c.installedFonts["carlito"],
 	}

@@ -147,8 +147,8 @@ func (c *Converter) checkConvertible(format fileFormat) error {
 		return document.Refuse(document.CodeHEICDecoderMissing, "heif-convert is not installed")
 	case format != formatPhoto && format != heic && c.libreOfficePath == "":
 		return document.Refuse(document.CodeLibreOfficeMissing, "LibreOffice is not installed")
-	case format != formatPhoto && c.sandbox.isBlocked:
-		return errBlocked
+	case format != formatPhoto && c.sandbox.lacksSandbox:
+		return errNoSandbox
 	}
 	return nil
 }

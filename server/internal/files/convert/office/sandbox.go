@@ -42,7 +42,7 @@ type runner struct {
 	prlimitPrefix []string // resource limit command prefix; nil if unavailable
 	faketimePath  string   // path; empty if not installed
 	dir           string
-	isBlocked     bool // the sandbox is required and does not work, so no program may run
+	lacksSandbox  bool // the sandbox is required and does not work, so no program may run
 }
 
 // addressSpaceLimit is the virtual memory limit of LibreOffice, in bytes. LibreOffice reserves about 2 GB for any file.
@@ -58,12 +58,12 @@ func newRunner(dir string, policy sandbox.Policy, log *slog.Logger) runner {
 
 	prefix, err := sandbox.Confine(dir, "office conversion", policy, log)
 	c.bwrapPrefix = prefix
-	c.isBlocked = err != nil
+	c.lacksSandbox = err != nil
 	return c
 }
 
-// errBlocked refuses a file that needs LibreOffice or libheif while runner.isBlocked.
-var errBlocked = document.Refuse(document.CodeSandboxUnavailable, "%v", sandbox.ErrUnavailable)
+// errNoSandbox refuses a file that needs LibreOffice or libheif while runner.lacksSandbox.
+var errNoSandbox = document.Refuse(document.CodeSandboxUnavailable, "%v", sandbox.ErrUnavailable)
 
 // run runs one conversion step in LibreOffice and returns its output.
 func (c runner) run(ctx context.Context, r *conversion, args []string) (output string, err error) {
@@ -110,8 +110,8 @@ func (c runner) buildLibreOfficeCommand(ctx context.Context, program, dir string
 
 // buildCommand builds a command that runs in dir and is killed when ctx is done or the server exits.
 func (c runner) buildCommand(ctx context.Context, dir string, command []string) (*exec.Cmd, error) {
-	if c.isBlocked {
-		return nil, errBlocked
+	if c.lacksSandbox {
+		return nil, errNoSandbox
 	}
 	return sandbox.Command(ctx, dir, command, c.environment()...)
 }

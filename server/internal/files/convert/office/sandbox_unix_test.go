@@ -28,7 +28,7 @@ func TestNoProgramRunsIfTheRequiredSandboxFails(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !c.Capabilities().IsBlocked {
+	if !c.Capabilities().LacksSandbox {
 		t.Error("the capabilities do not report it")
 	}
 

@@ -28,8 +28,8 @@ func (c *Converter) ToDOCX(ctx context.Context, data []byte) ([]byte, error) {
 		return nil, document.Refuse(document.CodeNotPDF, "not a readable Word 97-2003 file")
 	case c.libreOfficePath == "":
 		return nil, document.Refuse(document.CodeLibreOfficeMissing, "LibreOffice is not installed")
-	case c.sandbox.isBlocked:
-		return nil, errBlocked
+	case c.sandbox.lacksSandbox:
+		return nil, errNoSandbox
 	}
 	r := conversion{decoder: newTextDecoder(), usesCurrentDate: true, converter: c, dir: work, format: format}
 	if err := r.copyInputFile(file); err != nil {
