@@ -60,7 +60,8 @@ func isIdent(e ast.Expr, name string) bool {
 // An Endpoint panics for a wrong number of path arguments and for an unknown query parameter. This finds both in every
 // expression that starts with the constant, also on a path that no other test takes.
 func TestRequestsFitTheirEndpoints(t *testing.T) {
-	templates, checked := map[string]protocol.Template{}, 0
+	templates := map[string]protocol.Template{}
+	checked := 0
 	declaration := regexp.MustCompile(`(\w+) +Endpoint\[.*\] += "(.*)"`)
 	for path, source := range readFiles(t, ".go") {
 		if strings.HasPrefix(path, "shared/protocol/") {

@@ -99,7 +99,8 @@ func TestDocumentedMakeTargetsExist(t *testing.T) {
 // a gap. TestDocumentedTestsExist checks the names.
 func TestSecurityRequirementsAgreeInBothLanguages(t *testing.T) {
 	const id, tests, gaps = 1, 5, 6 // columns
-	pages, testsByPage := readFiles(t, ".md"), map[string]string{}
+	pages := readFiles(t, ".md")
+	testsByPage := map[string]string{}
 	const english, vietnamese = "docs/admin/security-requirements.md", "docs/admin/security-requirements.vi.md"
 	for _, path := range []string{english, vietnamese} {
 		for _, row := range regexp.MustCompile(`(?m)^\| [A-Z]\d+ \|.*`).FindAllString(pages[path], -1) {

@@ -299,7 +299,8 @@ func TestWebClientHasNoUnneededDependencies(t *testing.T) {
 		"github.com/ebitengine/purego", "software.sslmate.com/src/go-pkcs12",
 		module + "server/typeset", module + "server/internal/app/demodata", "os/exec", "go/doc", "net/http/pprof", "net/http/httptest", "testing",
 	}
-	seen, natively := false, map[string]bool{}
+	seen := false
+	natively := map[string]bool{}
 	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
 		if p.ImportPath != module+"client" {
 			return

@@ -123,7 +123,8 @@ func (s structDecl) taggedNames(byName map[string]structDecl) (names []string) {
 }
 
 func TestJSONTagsMatchTheirFields(t *testing.T) {
-	structs, byName := findStructs(parseSources(t)), map[string]structDecl{}
+	structs := findStructs(parseSources(t))
+	byName := map[string]structDecl{}
 	for _, s := range structs {
 		byName[s.name] = s
 	}
@@ -204,7 +205,8 @@ func TestKindsMatchTheirTypes(t *testing.T) {
 // A code is a constant of the type Code, or one whose name starts with "Code". Its value may add a topic before the name,
 // as "pdf_broken" does for CodeBroken.
 func TestCodesMatchTheirConstants(t *testing.T) {
-	files, checked := parseSources(t), 0
+	files := parseSources(t)
+	checked := 0
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		ast.Inspect(files[name], func(n ast.Node) bool {
 			spec, ok := n.(*ast.ValueSpec)

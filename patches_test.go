@@ -19,7 +19,8 @@ func TestEveryPatchIsAppliedAndExplained(t *testing.T) {
 		t.Fatal(scriptErr, pageErr)
 	}
 	for _, path := range patches {
-		module, name := filepath.Base(filepath.Dir(path)), strings.TrimSuffix(filepath.Base(path), ".patch")
+		module := filepath.Base(filepath.Dir(path))
+		name := strings.TrimSuffix(filepath.Base(path), ".patch")
 		if !regexp.MustCompile(`(?m)^apply ` + module + `( \S+)* ` + name + `( |$)`).Match(script) {
 			t.Errorf("%s is not applied by patch-modules.sh", path)
 		}

@@ -68,7 +68,8 @@ func TestPreferencesCarryOverFromAnotherRoom(t *testing.T) {
 	for _, invalid := range []string{"", "en", "xx 77 -5", "en 1 99999999999999999999"} {
 		var s settings
 		s.parseInitialPrefs(invalid)
-		if p := s.preferences(test.NewTempApp(t).Preferences()); p.Scale != theme.MinScale || p.Mode != theme.Light || p.Language != i18n.Vietnamese {
+		p := s.preferences(test.NewTempApp(t).Preferences())
+		if p.Scale != theme.MinScale || p.Mode != theme.Light || p.Language != i18n.Vietnamese {
 			t.Errorf("%q: %+v", invalid, p)
 		}
 	}
@@ -121,7 +122,8 @@ func TestAutoSignInRunsOnce(t *testing.T) {
 	auto := newAutoSignIn(settings{Server: "room", As: "lê thu hà", PIN: "135790"})
 	auto.performNextStep(d)
 	auto.performNextStep(d)
-	d.stage, d.view = device.StageSignIn, device.SignInView{IsFirstVisit: true}
+	d.stage = device.StageSignIn
+	d.view = device.SignInView{IsFirstVisit: true}
 	auto.performNextStep(d) // nobody is listed yet
 	d.view.People = []device.PersonRow{{ID: "p1", Name: "Trần Minh Khôi"}, {ID: "p2", Name: "Lê Thu Hà"}}
 	auto.performNextStep(d)

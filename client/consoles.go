@@ -15,7 +15,8 @@ func newConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) shel
 	consoles := deskConsoles(ctrl, files)
 	consoles.Ballot = func(w fyne.Window, onViewDocument func(votes.BallotView)) shell.BallotOverlay {
 		b := voteview.NewBallot(w.Canvas(), ctrl.Votes, ctrl.Drafts)
-		b.OnViewDocument, b.SaveFile = onViewDocument, files.Save
+		b.OnViewDocument = onViewDocument
+		b.SaveFile = files.Save
 		return b
 	}
 	return consoles

@@ -43,7 +43,8 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 		Poll: func(id string, nav shell.NavigationCallbacks) shell.Console {
 			screen := consultation.New(nav.Stack, consultation.Services{Commands: ctrl.Device, Desk: consultations.Desk{Service: ctrl.Consultations}, Device: ctrl.Device,
 				People: ctrl.RoomAdmin, Uploads: ctrl.MeetingAdmin, Drafts: ctrl.Drafts}, id, files, nav.Leave)
-			screen.OpenDocument, screen.OnSubmitted = nav.OpenDocument, nav.ShowPoll
+			screen.OpenDocument = nav.OpenDocument
+			screen.OnSubmitted = nav.ShowPoll
 			return screen
 		},
 		NewMeeting: func(host *pane.Host, isCopy bool, nav shell.NavigationCallbacks) {
@@ -76,7 +77,9 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 
 // deskServices gives each area of the secretary's screen the services that it uses.
 func deskServices(c *controller.Controller) deskscreen.Services {
-	agenda, meetings, room := c.Agenda, c.MeetingAdmin, c.RoomAdmin
+	agenda := c.Agenda
+	meetings := c.MeetingAdmin
+	room := c.RoomAdmin
 	return deskscreen.Services{Device: c.Device, Drafts: c.Drafts, Rules: room, Units: room,
 		MeetingForms: meetingform.Services{Device: c.Device, MeetingAdmin: meetings, RoomAdmin: room},
 		Room:         roomadmin.Services{Agenda: agenda, RoomAdmin: room},

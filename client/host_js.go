@@ -76,7 +76,8 @@ var ignorePromiseRejection = js.FuncOf(func(js.Value, []js.Value) any { return n
 // keepScreenAwake requests a screen wake lock now and whenever the page becomes visible, which Fyne cannot do. It does
 // nothing if the browser lacks the API.
 func keepScreenAwake() {
-	lock, page := js.Global().Get("navigator").Get("wakeLock"), js.Global().Get("document")
+	lock := js.Global().Get("navigator").Get("wakeLock")
+	page := js.Global().Get("document")
 	if !lock.Truthy() {
 		return
 	}
@@ -99,7 +100,9 @@ func fullScreenToggler() func() {
 		{"requestFullscreen", "exitFullscreen", "fullscreenElement"},
 		{"webkitRequestFullscreen", "webkitExitFullscreen", "webkitFullscreenElement"},
 	} {
-		ask, leave, now := n[0], n[1], n[2]
+		ask := n[0]
+		leave := n[1]
+		now := n[2]
 		whole := page.Get("documentElement")
 		if whole.Get(ask).Type() != js.TypeFunction || js.Global().Call("matchMedia", "(display-mode: standalone)").Get("matches").Bool() {
 			continue

@@ -101,7 +101,8 @@ func run(settings settings) {
 	// All UI updates go through the mainthread package. Fyne therefore does not need to check whether it is called from
 	// the wrong goroutine.
 	fyneapp.SetMetadata(fyne.AppMetadata{ID: appID, Name: "phonghop", Version: "0.1.0", Migrations: map[string]bool{"fyneDo": true}})
-	a, releaseWork := fyneapp.NewWithID(appID), prepareUIGoroutine()
+	a := fyneapp.NewWithID(appID)
+	releaseWork := prepareUIGoroutine()
 	widget.ListenToBrowserPointers()
 	var size windowSize
 	pdfEngine := pdfrender.New()

@@ -10,7 +10,8 @@ import (
 // browser does not support notifications. The function asks the user for permission on first use, and does not ask
 // again after a denial.
 func newNotifier(fyne.App, func() bool) func(title, text string) {
-	api, page := js.Global().Get("Notification"), js.Global().Get("document")
+	api := js.Global().Get("Notification")
+	page := js.Global().Get("document")
 	if api.Type() != js.TypeFunction {
 		return nil
 	}

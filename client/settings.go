@@ -101,7 +101,9 @@ func (s *settings) initialWindowSize(appPrefs fyne.Preferences) fyne.Size {
 }
 
 func (s *settings) saveWindowSize(appPrefs fyne.Preferences, window fyne.Window) {
-	if prefs, size := s.preferencesForDataDir(appPrefs), window.Canvas().Size(); s.remembersWindowSize() && !window.FullScreen() {
+	prefs := s.preferencesForDataDir(appPrefs)
+	size := window.Canvas().Size()
+	if s.remembersWindowSize() && !window.FullScreen() {
 		prefs.SetString(windowSizePreferenceKey+prefs.keySuffix, fmt.Sprintf("%.0fx%.0f", size.Width, size.Height))
 	}
 }
@@ -130,7 +132,8 @@ func defaultDataDir(goos string) string {
 		// An app has no home directory. Fyne sets FILESDIR to Context.getFilesDir. Its sibling, getNoBackupFilesDir, is
 		// also left out when Android copies apps to a new device.
 		if files := os.Getenv("FILESDIR"); files != "" {
-			dir, err = filepath.Join(files, "..", "no_backup"), nil
+			dir = filepath.Join(files, "..", "no_backup")
+			err = nil
 		}
 	}
 	if err != nil || inBrowser {
@@ -179,7 +182,9 @@ func (s *settings) preferencesForDataDir(appPrefs fyne.Preferences) perDataDirPr
 
 // preferences loads the saved preferences. A language given at startup overrides the saved language.
 func (s *settings) preferences(appPrefs fyne.Preferences) shell.Preferences {
-	prefs, first, system := s.preferencesForDataDir(appPrefs), s.initialPrefs, systemPreferences()
+	prefs := s.preferencesForDataDir(appPrefs)
+	first := s.initialPrefs
+	system := systemPreferences()
 	if first == (shell.Preferences{}) {
 		first = system
 	}

@@ -61,7 +61,8 @@ func startPage() js.Value { return js.Global().Get("phonghopStart") }
 // continueStartPage gives the device the identity and the sign-in of the start page.
 func continueStartPage(o *device.Options) {
 	identity := startPage().Get("device")
-	o.ID, o.Key = identity.Get("id").String(), identity.Get("key").String()
+	o.ID = identity.Get("id").String()
+	o.Key = identity.Get("key").String()
 	_ = json.Unmarshal([]byte(startPage().Call("takeSignIn").String()), &o.PageSignIn) // without it, the cookie still works
 }
 

@@ -15,7 +15,8 @@ import (
 func TestAllowInstallersReplacesTheList(t *testing.T) {
 	t.Parallel()
 	dir, source := t.TempDir(), t.TempDir()
-	exeLine, apkLine := strings.Repeat("1", 64)+"  phonghop-windows-setup.exe\n", fmt.Sprintf("%x  app.apk\n", sha256.Sum256([]byte("PK")))
+	exeLine := strings.Repeat("1", 64) + "  phonghop-windows-setup.exe\n"
+	apkLine := fmt.Sprintf("%x  app.apk\n", sha256.Sum256([]byte("PK")))
 	for name, content := range map[string]string{"app.apk": "PK", "notes.txt": "text", "SHA256SUMS": exeLine + strings.Repeat("2", 64) + "  phonghop-server.msi\n"} {
 		if err := os.WriteFile(filepath.Join(source, name), []byte(content), 0o600); err != nil {
 			t.Fatal(err)
@@ -30,7 +31,8 @@ func TestAllowInstallersReplacesTheList(t *testing.T) {
 			args = append(args, filepath.Join(source, name))
 		}
 		code := runWithContext(t.Context(), args, io.Discard, io.Discard)
-		if got, err := os.ReadFile(filepath.Join(dir, installers.AllowlistFile)); err != nil || string(got) != step.want || (code != 0) != step.fails {
+		got, err := os.ReadFile(filepath.Join(dir, installers.AllowlistFile))
+		if err != nil || string(got) != step.want || (code != 0) != step.fails {
 			t.Errorf("%s: exit status %d, list %q, %v", step.files, code, got, err)
 		}
 	}

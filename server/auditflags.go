@@ -31,7 +31,8 @@ func (f syslogFlags) syslogConfig() (*syslog.Config, error) {
 		if err != nil {
 			return nil, fmt.Errorf("--syslog-ca: %w", err)
 		}
-		if config.RootCAs = x509.NewCertPool(); !config.RootCAs.AppendCertsFromPEM(pem) {
+		config.RootCAs = x509.NewCertPool()
+		if !config.RootCAs.AppendCertsFromPEM(pem) {
 			return nil, fmt.Errorf("--syslog-ca: %s contains no certificate in PEM format", f.CAFile)
 		}
 	}

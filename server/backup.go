@@ -34,7 +34,8 @@ func runWithBackups(ctx context.Context, server *app.Server, backups *backup.Sch
 	defer cancel()
 	result := make(chan error, 1)
 	go func() {
-		if <-stopped; errors.Is(err, sqlite.ErrDamaged) {
+		<-stopped
+		if errors.Is(err, sqlite.ErrDamaged) {
 			result <- err
 		} else {
 			result <- backups.BackUpPendingChanges(last)

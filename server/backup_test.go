@@ -100,7 +100,8 @@ func TestRecoverySheetIsForAdministratorsUntilConfirmed(t *testing.T) {
 	if status := confirm(secretary, "BBBBBB"); status != http.StatusUnprocessableEntity {
 		t.Errorf("a wrong code: %d", status)
 	}
-	if status, file := secretary.requestPage(t, "GET", "/v1/recovery-sheet", ""); status != http.StatusOK || !strings.HasPrefix(file, "%PDF") {
+	status, file := secretary.requestPage(t, "GET", "/v1/recovery-sheet", "")
+	if status != http.StatusOK || !strings.HasPrefix(file, "%PDF") {
 		t.Errorf("the sheet: %d", status)
 	}
 	if status := confirm(secretary, code); status != http.StatusNoContent || secretary.maintenanceAlerts(t).RecoverySheet {
@@ -110,7 +111,8 @@ func TestRecoverySheetIsForAdministratorsUntilConfirmed(t *testing.T) {
 		t.Errorf("the sheet after the confirmation: %d", status)
 	}
 	_, log := secretary.requestPage(t, "GET", "/v1/audit?category=setting", "")
-	if checkTextContains(t, log, protocol.AuditRecoveryKeyShown, protocol.AuditRecoveryKeyStored); strings.Contains(log, code) {
+	checkTextContains(t, log, protocol.AuditRecoveryKeyShown, protocol.AuditRecoveryKeyStored)
+	if strings.Contains(log, code) {
 		t.Error("the code is in the audit log")
 	}
 	checkTextContains(t, runCLI(t, 1, "backup-key", "show", "--data", dir), "backup-key replace")
@@ -121,7 +123,8 @@ func TestRecoverySheetIsForAdministratorsUntilConfirmed(t *testing.T) {
 		t.Error("a replaced key must be new and unconfirmed")
 	}
 	runCLI(t, 0, "backup-key", "confirm", "--data", dir, next[len(next)-6:])
-	if p.kill(); strings.Contains(p.stderr.String(), "AGE-SECRET") {
+	p.kill()
+	if strings.Contains(p.stderr.String(), "AGE-SECRET") {
 		t.Error("the key is in the log")
 	}
 }
@@ -131,11 +134,13 @@ func TestServiceOutputHasNoRecoveryKey(t *testing.T) {
 	var out []byte
 	for part := make([]byte, 4096); !bytes.Contains(out, []byte("backup-key confirm")); {
 		n, err := p.stdout.Read(part)
-		if out = append(out, part[:n]...); err != nil {
+		out = append(out, part[:n]...)
+		if err != nil {
 			t.Fatalf("%v: %s", err, out)
 		}
 	}
-	if p.kill(); strings.Contains(string(out)+p.stderr.String(), "AGE-SECRET") {
+	p.kill()
+	if strings.Contains(string(out)+p.stderr.String(), "AGE-SECRET") {
 		t.Errorf("the key was printed: %s", out)
 	}
 }
@@ -154,7 +159,8 @@ func TestSetupPageShowsTheRecoverySheet(t *testing.T) {
 func TestBackupRunsAtMeetingBreakAndCloseAndOnRequest(t *testing.T) {
 	share := t.TempDir()
 	p := startServer(t, filepath.Join(t.TempDir(), "data"), "--backups", share, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
-	secretary, sent := p.signIn(firstSecretaryID, firstPIN), 0
+	secretary := p.signIn(firstSecretaryID, firstPIN)
+	sent := 0
 	send := func(commands ...meeting.Command) {
 		for _, c := range commands {
 			sent++

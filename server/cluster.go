@@ -127,7 +127,8 @@ func newNode(config cluster.Config, at app.RoomStorageLocation, options app.Opti
 			return nil, err
 		}
 		opt := options
-		opt.Listener, opt.FallbackAddr = l, func() string { return node.FallbackAddr(r.Port) }
+		opt.Listener = l
+		opt.FallbackAddr = func() string { return node.FallbackAddr(r.Port) }
 		opt.Cluster = app.Cluster{
 			Lease: lease, IsMisdirected: func(req *http.Request) bool { return node.IsMisdirected(r.Name, req) },
 			SharedPort: uint16(config.SharedPort), HostOnly: r.Port == 0, //nolint:gosec // parsed as 16 bits
@@ -237,7 +238,8 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 	if err := registry.AddRoom(ctx, room); err != nil {
 		return err
 	}
-	made.Host, made.Port = host, port
+	made.Host = host
+	made.Port = port
 	_, err = fmt.Fprintf(out, "  Địa chỉ (address)      %s\n  Mã phòng (room's code) %s\n  %s\n", made.URL(), made.Fingerprint.ShortCode(), made.JoinURL())
 	return err
 }

@@ -51,7 +51,8 @@ func TestCommandsAreAppliedOnceWhenNodeFails(t *testing.T) {
 	}
 	t.Setenv("PHONGHOP_SECRET_KEY", testSecretKey)
 	t.Setenv("PHONGHOP_DATABASE", pgtest.Start(t).Database(t))
-	port, inner := freePortOnBothIPs(t), freePortOnBothIPs(t)
+	port := freePortOnBothIPs(t)
+	inner := freePortOnBothIPs(t)
 	made, err := serverCommand(t, "add-room", "xa_1", "--port", port, "--name", "127.0.0.1", "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin", firstPIN).CombinedOutput()
 	if err != nil {
 		t.Fatalf("add-room: %v\n%s", err, made)
@@ -76,7 +77,8 @@ func TestCommandsAreAppliedOnceWhenNodeFails(t *testing.T) {
 	_, b := serve("127.0.0.2")
 
 	var s protocol.Session
-	if status, err := a.call("POST", "/v1/sessions", protocol.SignInRequest{Person: firstSecretaryID, PIN: firstPIN, Device: protocol.Device{ID: "d"}}, &s); status != http.StatusCreated {
+	status, err := a.call("POST", "/v1/sessions", protocol.SignInRequest{Person: firstSecretaryID, PIN: firstPIN, Device: protocol.Device{ID: "d"}}, &s)
+	if status != http.StatusCreated {
 		t.Fatal(status, err)
 	}
 	a.token, b.token = s.Token, s.Token
@@ -84,7 +86,8 @@ func TestCommandsAreAppliedOnceWhenNodeFails(t *testing.T) {
 		t.Fatal(status, err)
 	}
 	const before, all = 20, 60
-	last, moved := uint64(0), false
+	last := uint64(0)
+	moved := false
 	for n := 0; n < all || !moved; n++ {
 		if n == before {
 			go owner.kill()
@@ -113,7 +116,8 @@ func TestCommandsAreAppliedOnceWhenNodeFails(t *testing.T) {
 		t.Errorf("the stream is at %d, want the last acknowledged %d (%v)", view.Streams[0].Seq, last, err)
 	}
 	for room, want := range map[string]string{"xa_1": "lines, unmodified", "xa_2": "no such room", "": "--room"} {
-		if output, err := serverCommand(t, "verify-log", "--room="+room).CombinedOutput(); !strings.Contains(string(output), want) || (err == nil) != (room == "xa_1") {
+		output, err := serverCommand(t, "verify-log", "--room="+room).CombinedOutput()
+		if !strings.Contains(string(output), want) || (err == nil) != (room == "xa_1") {
 			t.Errorf("the log of %q: %v\n%s", room, err, output)
 		}
 	}

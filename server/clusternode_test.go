@@ -108,7 +108,8 @@ func (a *apiClient) waitAndSignIn(t *testing.T, person string) *apiClient {
 	t.Helper()
 	waitUntil(t, a.url, func() bool { status, _ := a.fetch(t, "/healthz"); return status == http.StatusOK })
 	var s protocol.Session
-	if status, err := a.call("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: firstPIN, Device: protocol.Device{ID: "d"}}, &s); status != http.StatusCreated {
+	status, err := a.call("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: firstPIN, Device: protocol.Device{ID: "d"}}, &s)
+	if status != http.StatusCreated {
 		t.Fatal("sign-in:", status, err)
 	}
 	a.token = s.Token
@@ -125,7 +126,10 @@ func (a *apiClient) openSocket(t *testing.T, header http.Header) (ws *websocket.
 	if err != nil {
 		return nil, welcome
 	}
-	t.Cleanup(func() { _, _ = resp.Body.Close(), ws.Close() })
+	t.Cleanup(func() {
+		_ = resp.Body.Close()
+		_ = ws.Close()
+	})
 	if ws.WriteJSON(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: "c"}) != nil || ws.ReadJSON(&welcome) != nil {
 		return nil, welcome
 	}
@@ -202,7 +206,8 @@ func TestExpiredLeaseServesOnlyDocuments(t *testing.T) {
 
 func TestRoomsShareOnePort(t *testing.T) {
 	c := newTestCluster(t)
-	urlOf, ownPort := func(host string) string { return "https://" + host + ":" + c.sharedPort }, freePortOnBothIPs(t)
+	urlOf := func(host string) string { return "https://" + host + ":" + c.sharedPort }
+	ownPort := freePortOnBothIPs(t)
 	if out := c.addRoom("a", firstSecretary, "--host", "A.test"); !strings.Contains(out, urlOf("a.test")+"/join?fp=") {
 		t.Errorf("add-room prints %s", out)
 	}
@@ -263,11 +268,13 @@ func checkUnknownHost(t *testing.T, address string) {
 	t.Helper()
 	for _, scheme := range []string{"http://", "https://"} {
 		browser := newClientDialingIP("127.0.0.1", scheme+address, &tls.Config{InsecureSkipVerify: true}) //nolint:gosec // the user accepts the warning
-		if status, body := browser.fetch(t, "/"); status != http.StatusNotFound || !strings.Contains(body, "no meeting room at this address") {
+		status, body := browser.fetch(t, "/")
+		if status != http.StatusNotFound || !strings.Contains(body, "no meeting room at this address") {
 			t.Errorf("%s%s: %d %s", scheme, address, status, body)
 		}
 	}
-	if _, body := newClientDialingIP("127.0.0.1", "https://"+address, nativeClientTLSConfig()).fetch(t, "/"); !strings.Contains(body, "unrecognized name") {
+	_, body := newClientDialingIP("127.0.0.1", "https://"+address, nativeClientTLSConfig()).fetch(t, "/")
+	if !strings.Contains(body, "unrecognized name") {
 		t.Errorf("a native client at %s gets %s", address, body)
 	}
 }
@@ -302,7 +309,8 @@ func TestImportedRoomKeepsItsSecrets(t *testing.T) {
 	var before, after protocol.Backups
 	_, _ = admin.call("GET", "/v1/backups", nil, &before)
 	c.runCommand("record-backup")
-	if _, err := admin.call("GET", "/v1/backups", nil, &after); !before.Postgres || !before.Last.IsZero() || time.Since(after.Last) > time.Hour {
+	_, err := admin.call("GET", "/v1/backups", nil, &after)
+	if !before.Postgres || !before.Last.IsZero() || time.Since(after.Last) > time.Hour {
 		t.Errorf("backups before and after record-backup: %+v, %+v, %v", before, after, err)
 	}
 }

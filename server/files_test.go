@@ -17,7 +17,8 @@ import (
 
 // An uploaded document is in S3 and survives the loss of the local cache.
 func TestDocumentsInS3(t *testing.T) {
-	store, dir := s3test.New(t), filepath.Join(t.TempDir(), "data")
+	store := s3test.New(t)
+	dir := filepath.Join(t.TempDir(), "data")
 	open := func(files string) (*app.DataDir, error) {
 		return app.Open(t.Context(), app.RoomStorageLocation{Dir: dir, DocumentStoreURL: files}, slog.New(slog.DiscardHandler))
 	}

@@ -30,7 +30,8 @@ func BenchmarkFirstPage(b *testing.B) {
 	file := largeSampleDocument(b)
 	dir := filepath.Join(b.TempDir(), "data")
 	p := startServer(b, dir, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
-	secretary, other := p.signIn(firstSecretaryID, firstPIN), p.signIn(firstSecretaryID, firstPIN)
+	secretary := p.signIn(firstSecretaryID, firstPIN)
+	other := p.signIn(firstSecretaryID, firstPIN)
 	mustSubmitCommand(b, secretary, "a", meeting.Create{Description: meeting.Description{Title: "Họp"}})
 	mustSubmitCommand(b, secretary, "b", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	events := subscribe(b, p, other, protocol.ItemStream("m", "i"))
@@ -41,7 +42,8 @@ func BenchmarkFirstPage(b *testing.B) {
 		data := fmt.Appendf(slices.Clone(file), "\n%% copy %d\n", n)
 		began := time.Now()
 		var up protocol.UploadResponse
-		if status, err := secretary.send("POST", "/v1/documents?name=a.pdf", "application/pdf", bytes.NewReader(data), &up); status != http.StatusCreated {
+		status, err := secretary.send("POST", "/v1/documents?name=a.pdf", "application/pdf", bytes.NewReader(data), &up)
+		if status != http.StatusCreated {
 			b.Fatal(status, err)
 		}
 		mustSubmitCommand(b, secretary, fmt.Sprintf("d%d", n), meeting.AttachDocument{Item: "i", Document: meeting.DocumentID(fmt.Sprintf("d%d", n)), Title: "T", Hash: up.Hash, Name: up.Name})
@@ -113,7 +115,8 @@ func subscribe(b *testing.B, p *process, client *apiClient, stream string) <-cha
 	}
 	_ = resp.Body.Close()
 	b.Cleanup(func() { _ = ws.Close() })
-	if err := ws.WriteJSON(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: "other", StreamPositions: []protocol.Position{{Stream: stream}}}); err != nil {
+	err = ws.WriteJSON(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: "other", StreamPositions: []protocol.Position{{Stream: stream}}})
+	if err != nil {
 		b.Fatal(err)
 	}
 	out := make(chan string, 1000)

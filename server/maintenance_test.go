@@ -53,7 +53,8 @@ func TestBackupFailureIsReported(t *testing.T) {
 	if got := secretary.maintenanceAlerts(t); got.Backup != "missing" || !got.LastBackup.IsZero() {
 		t.Errorf("the secretary's alerts are %+v", got)
 	}
-	if f := secretary.metrics(t); !strings.Contains(f, "\nphonghop_backup_trouble 1\n") || !strings.Contains(f, "\nphonghop_backup_last_timestamp_seconds 0\n") {
+	f := secretary.metrics(t)
+	if !strings.Contains(f, "\nphonghop_backup_trouble 1\n") || !strings.Contains(f, "\nphonghop_backup_last_timestamp_seconds 0\n") {
 		t.Errorf("metrics: %s", f)
 	}
 	person := protocol.CreatePersonRequest{Person: roster.Person{ID: "hung", Name: "Đỗ Văn Hưng"}, PIN: "730164"}

@@ -182,7 +182,8 @@ func TestShippedNginxConfig(t *testing.T) {
 	p := n.startServer("--trusted-proxy", "127.0.0.2")
 	n.start(p.url)
 	a := n.newClient("hop.example.vn").waitAndSignIn(t, firstSecretaryID)
-	if status, body := (&apiClient{http: p.anonymousClient(), url: "https://127.0.0.1:" + n.port}).fetch(t, "/healthz"); status != http.StatusOK {
+	status, body := (&apiClient{http: p.anonymousClient(), url: "https://127.0.0.1:" + n.port}).fetch(t, "/healthz")
+	if status != http.StatusOK {
 		t.Errorf("a client that pins the room's printed key: %s", body)
 	}
 	if ws, welcome := a.openSocket(t, http.Header{"Origin": {a.url}}); ws == nil || "https://"+welcome.Address != a.url {
@@ -197,7 +198,8 @@ func TestShippedNginxConfig(t *testing.T) {
 		t.Errorf("metrics for a local program: %d", status)
 	}
 
-	signed, anonymous := a.obtainSignedBallot(t), n.newClient("hop.example.vn")
+	signed := a.obtainSignedBallot(t)
+	anonymous := n.newClient("hop.example.vn")
 	if status, err := anonymous.call("POST", "/v1/ballots", signed, nil); status != http.StatusOK {
 		t.Error("ballot:", status, err)
 	}
@@ -254,7 +256,8 @@ func TestNginxCannotReachTheSetupPage(t *testing.T) {
 		"no trace": {"proxy_set_header Host ", "#", "proxy_set_header X-Forwarded-For", "#", "$phonghop_connection;", `"";`},
 	} {
 		t.Run(name, func(t *testing.T) {
-			n, at := newNginx(t), "127.0.0.1:"+freePortOnBothIPs(t)
+			n := newNginx(t)
+			at := "127.0.0.1:" + freePortOnBothIPs(t)
 			go launchServer(t, t.TempDir(), "--first-page", "--listen", at, "--trusted-proxy", "127.0.0.2").wait()
 			local := &apiClient{http: http.DefaultClient, url: "http://" + at}
 			waitUntil(t, "the setup page", func() bool { status, _ := local.fetch(t, "/"); return status == http.StatusOK })
@@ -265,7 +268,8 @@ func TestNginxCannotReachTheSetupPage(t *testing.T) {
 }
 
 func TestNginxInFrontOfACluster(t *testing.T) {
-	n, c := newNginx(t), newTestCluster(t)
+	n := newNginx(t)
+	c := newTestCluster(t)
 	c.addRoom("a", firstSecretary, "--host", "a.test")
 	c.addRoom("b", "Binh", "--host", "b.test")
 	t.Setenv("PHONGHOP_TRUSTED_PROXY", "127.0.0.2")

@@ -37,7 +37,8 @@ func TestPreReleaseDataFolderIsRefusedAndUnchanged(t *testing.T) {
 		"in PostgreSQL": marker("."),
 		"cluster node":  marker("rooms/a"),
 	} {
-		dir, elsewhere := t.TempDir(), filepath.Join(t.TempDir(), "file")
+		dir := t.TempDir()
+		elsewhere := filepath.Join(t.TempDir(), "file")
 		fill(dir)
 		before := readFolder(t, dir)
 		for _, args := range [][]string{

@@ -375,7 +375,8 @@ func TestKillDuringUpload(t *testing.T) {
 		t.Errorf("files left by the interrupted upload: %v %v", left, err)
 	}
 	var up protocol.Problem
-	if status, err := a.send("POST", "/v1/documents?name=a.pdf", "application/pdf", strings.NewReader(""), &up); status != 422 || up.Code != "pdf_empty" {
+	status, err := a.send("POST", "/v1/documents?name=a.pdf", "application/pdf", strings.NewReader(""), &up)
+	if status != 422 || up.Code != "pdf_empty" {
 		t.Errorf("an upload afterwards: %d %v %+v", status, err, up)
 	}
 }

@@ -68,7 +68,10 @@ func (c *replayClient) writeAndRead(message json.RawMessage, isLast func(json.Ra
 		dialer := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(c.room.Fingerprint))}
 		socket, response, err := dialer.Dial(strings.Replace(c.room.URL, "https", "wss", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + c.api.token}})
 		noError(c.t, err)
-		c.t.Cleanup(func() { _, _ = response.Body.Close(), socket.Close() })
+		c.t.Cleanup(func() {
+			_ = response.Body.Close()
+			_ = socket.Close()
+		})
 		c.socket = socket
 	}
 	err := errors.Join(c.socket.SetReadDeadline(time.Now().Add(time.Minute)), c.socket.WriteMessage(websocket.TextMessage, message))
@@ -83,17 +86,20 @@ func (c *replayClient) writeAndRead(message json.RawMessage, isLast func(json.Ra
 
 // record reads the room of newRoomWithAllDataKinds, and then continues its meeting.
 func record(t *testing.T, room *servertest.Room, at time.Time) recording {
-	out, c := recording{At: at}, newReplayClient(t, room)
+	out := recording{At: at}
+	c := newReplayClient(t, room)
 	must := func(data []byte, err error) json.RawMessage { noError(t, err); return data }
 	call := func(request string, body json.RawMessage) {
 		status, response := c.call(request, body)
 		out.Exchanges = append(out.Exchanges, exchange{request, body, status, []json.RawMessage{response}})
 	}
 	writeAndRead := func(m protocol.Message) {
-		e, awaited := exchange{Sent: must(json.Marshal(m))}, max(len(m.StreamPositions), 1)
+		e := exchange{Sent: must(json.Marshal(m))}
+		awaited := max(len(m.StreamPositions), 1)
 		noError(t, c.writeAndRead(e.Sent, func(data json.RawMessage) bool {
 			var got protocol.Message
-			if noError(t, json.Unmarshal(data, &got)); got.Type != protocol.TypePresence {
+			noError(t, json.Unmarshal(data, &got))
+			if got.Type != protocol.TypePresence {
 				e.Received = append(e.Received, data)
 			}
 			if got.Type == protocol.TypeStream || got.Type == protocol.TypeCommandDone || got.Type == protocol.TypeCommandRefused {

@@ -31,7 +31,10 @@ func (a *apiClient) signInWithTOTP(t *testing.T, secret string, step time.Durati
 	if err != nil {
 		t.Fatal(err)
 	}
-	request.Person, request.Device, request.SecondFactor, request.Code = firstSecretaryID, protocol.Device{ID: "d"}, true, code
+	request.Person = firstSecretaryID
+	request.Device = protocol.Device{ID: "d"}
+	request.SecondFactor = true
+	request.Code = code
 	var session protocol.Session
 	status, _ := a.call("POST", "/v1/sessions", request, &session)
 	a.token = session.Token
@@ -41,7 +44,8 @@ func (a *apiClient) signInWithTOTP(t *testing.T, secret string, step time.Durati
 // newRoomWithSecrets returns a stopped room that has every kind of secret, and the TOTP secret among them.
 func newRoomWithSecrets(t *testing.T) (dir, totpSecret string, secrets []string) {
 	dir, p := newRoom(t)
-	admin, request := &apiClient{http: p.anonymousClient(), url: p.url}, protocol.SignInRequest{
+	admin := &apiClient{http: p.anonymousClient(), url: p.url}
+	request := protocol.SignInRequest{
 		Person: firstSecretaryID, Device: protocol.Device{ID: "d"}, PIN: firstPIN, NewPIN: adminPassword, SecondFactor: true}
 	body, _ := json.Marshal(request)
 	response, err := admin.http.Post(admin.url+"/v1/sessions", "application/json", bytes.NewReader(body)) //nolint:noctx // the client has a timeout
@@ -98,7 +102,8 @@ func TestDatabaseHoldsNoReadableSecret(t *testing.T) {
 		}
 	}
 
-	key, restored := recoveryKeyPattern.FindString(runCLI(t, 0, "backup-key", "show", "--data", dir)), filepath.Join(t.TempDir(), "data")
+	key := recoveryKeyPattern.FindString(runCLI(t, 0, "backup-key", "show", "--data", dir))
+	restored := filepath.Join(t.TempDir(), "data")
 	runCLI(t, 0, "restore", "--data", restored, "--recovery-key", key, filepath.Join(dir, "backups"))
 	p := startServer(t, restored)
 	(&apiClient{http: p.anonymousClient(), url: p.url}).checkSecretsWork(t, totpSecret)

@@ -144,7 +144,8 @@ func (c serveCommand) serve(ctx context.Context, options app.Options, out io.Wri
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	var newKey bool
-	if options.Backups = c.newBackupScheduler(log); options.Backups != nil {
+	options.Backups = c.newBackupScheduler(log)
+	if options.Backups != nil {
 		newKey, _ = backup.EnsureKey(c.DataDir) // a failure must not keep the room closed; the scheduler reports it
 	}
 	if !f.HasRoom() {

@@ -42,7 +42,8 @@ func TestSetupPageCreatesRoom(t *testing.T) {
 		}
 	}
 	form := url.Values{"room": {"Phòng họp số 2"}, "secretary": {firstSecretary}, "pin": {firstPIN}, "again": {"480264"}}
-	if status, page := postSetupForm(t, at, "", form); status != http.StatusUnprocessableEntity || !strings.Contains(page, "không giống nhau") || !strings.Contains(page, firstSecretary) {
+	status, page := postSetupForm(t, at, "", form)
+	if status != http.StatusUnprocessableEntity || !strings.Contains(page, "không giống nhau") || !strings.Contains(page, firstSecretary) {
 		t.Errorf("different PINs: %d %s", status, page)
 	}
 	name := []string{"setup", "--at", at, "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin"}
@@ -56,7 +57,8 @@ func TestSetupPageCreatesRoom(t *testing.T) {
 	if !recoveryKeyPattern.Match(output) {
 		t.Errorf("setup did not print the recovery sheet: %s", output)
 	}
-	address, code := after("(address)"), after("(room's code)")
+	address := after("(address)")
+	code := after("(room's code)")
 	if !strings.Contains(string(output), code) || !strings.Contains(string(output), "https://127.0.0.1:") {
 		t.Errorf("the room at %s with code %s was announced as %s", address, code, output)
 	}

@@ -26,14 +26,18 @@ var errUnlockUnanswered = errors.New("no server answered in this data folder: st
 
 // Run asks the running server to unlock an administrator, and prints the temporary PIN.
 func (c unlockCommand) Run(ctx context.Context, out io.Writer) error {
-	request, answer := filepath.Join(c.DataDir, app.UnlockRequestFile), filepath.Join(c.DataDir, app.UnlockResultFile)
+	request := filepath.Join(c.DataDir, app.UnlockRequestFile)
+	answer := filepath.Join(c.DataDir, app.UnlockResultFile)
 	if err := os.Remove(answer); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	if err := writeForServer(request, c.Administrator); err != nil {
 		return err
 	}
-	defer func() { _, _ = os.Remove(request), os.Remove(answer) }()
+	defer func() {
+		_ = os.Remove(request)
+		_ = os.Remove(answer)
+	}()
 	ctx, cancel := context.WithTimeout(ctx, unlockTimeout)
 	defer cancel()
 	var result app.UnlockResult

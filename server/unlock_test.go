@@ -30,7 +30,8 @@ func TestUnlockPrintsTemporaryPINWhileServerRuns(t *testing.T) {
 // The command runs as root, in a folder to which the server's own user can write.
 func TestUnlockDoesNotWriteThroughSymlinks(t *testing.T) {
 	t.Parallel()
-	dir, victim := t.TempDir(), filepath.Join(t.TempDir(), "victim")
+	dir := t.TempDir()
+	victim := filepath.Join(t.TempDir(), "victim")
 	for _, name := range []string{app.UnlockRequestFile, app.UnlockRequestFile + ".tmp"} {
 		if err := os.Symlink(victim, filepath.Join(dir, name)); err != nil {
 			t.Skip("no symbolic links:", err)

@@ -45,7 +45,8 @@ func noError(t *testing.T, err error) {
 func newRoomWithAllDataKinds(t *testing.T, database string) (dir string) {
 	t.Helper()
 	dir = filepath.Join(t.TempDir(), "data")
-	f, at := &verifyLogFixture{t: t}, app.RoomStorageLocation{Dir: dir, DatabaseURL: database}
+	f := &verifyLogFixture{t: t}
+	at := app.RoomStorageLocation{Dir: dir, DatabaseURL: database}
 	f.open(at)
 	_, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: firstSecretary, PIN: firstPIN})
 	noError(t, errors.Join(err, f.Close()))
@@ -135,8 +136,12 @@ func (f *verifyLogFixture) mustDo(commands ...meeting.Command) {
 
 func votePlan(mode poll.Mode) meeting.VotePlan {
 	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
-	plan.Question, plan.WaitForOffline, plan.AutoClose, plan.Poll.Mode = "Thông qua?", true, false, mode
-	plan.Poll.AllowRemarks, plan.Poll.AllowChanges = false, false
+	plan.Question = "Thông qua?"
+	plan.WaitForOffline = true
+	plan.AutoClose = false
+	plan.Poll.Mode = mode
+	plan.Poll.AllowRemarks = false
+	plan.Poll.AllowChanges = false
 	return plan
 }
 
@@ -164,7 +169,8 @@ func (f *verifyLogFixture) runMeeting(hash string) {
 
 // numberInvitation approves an official document and enters it in the register.
 func (f *verifyLogFixture) numberInvitation(hash string) {
-	ctx, ref := f.t.Context(), meeting.OfficialRef{Type: official.Invitation}
+	ctx := f.t.Context()
+	ref := meeting.OfficialRef{Type: official.Invitation}
 	office := official.Office{Level: official.Commune, Place: "Tân Minh"}.Propose(org.State{})
 	noError(f.t, errors.Join(
 		f.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.ChangeOrg{Change: office}),

@@ -177,7 +177,8 @@ func TestVerifyLogChecksABackup(t *testing.T) {
 }
 
 func TestVerifyLogChecksFilesInABucket(t *testing.T) {
-	dir, bucket := newRoomWithAllDataKinds(t, ""), s3test.New(t)
+	dir := newRoomWithAllDataKinds(t, "")
+	bucket := s3test.New(t)
 	wantVerifyLogMismatch(t, "is missing", "--data", dir, "--files", bucket.Address)
 	files, err := filepath.Glob(filepath.Join(dir, "documents", "??", "*"))
 	noError(t, err)

@@ -122,7 +122,8 @@ func (p *pathBuilder) draw(command byte, args []float64, isFirst bool) {
 		p.cubic(control, Point{args[0], args[1]}, Point{args[2], args[3]})
 		return
 	case 'Q':
-		q, end := Point{args[0], args[1]}, Point{args[2], args[3]}
+		q := Point{args[0], args[1]}
+		end := Point{args[2], args[3]}
 		p.cubic(lerp(p.position, q, 2.0/3), lerp(end, q, 2.0/3), end)
 	case 'A':
 		p.arc(args[0], args[1], args[2], args[3] != 0, args[4] != 0, Point{args[5], args[6]})
@@ -138,7 +139,9 @@ func (p *pathBuilder) cubic(c1, c2, end Point) {
 	from := p.position
 	for i := 1; i <= curveSegments; i++ {
 		t := float64(i) / curveSegments
-		a, b, c := lerp(from, c1, t), lerp(c1, c2, t), lerp(c2, end, t)
+		a := lerp(from, c1, t)
+		b := lerp(c1, c2, t)
+		c := lerp(c2, end, t)
 		q := lerp(lerp(a, b, t), lerp(b, c, t), t)
 		p.lineTo(q.X, q.Y)
 	}
@@ -153,7 +156,8 @@ func (p *pathBuilder) arc(rx, ry, degrees float64, largeArc, sweep bool, end Poi
 		return
 	}
 	sin, cos := math.Sincos(degrees * math.Pi / 180)
-	dx, dy := (p.position.X-end.X)/2, (p.position.Y-end.Y)/2
+	dx := (p.position.X - end.X) / 2
+	dy := (p.position.Y - end.Y) / 2
 	x1, y1 := cos*dx+sin*dy, cos*dy-sin*dx
 	if l := x1*x1/(rx*rx) + y1*y1/(ry*ry); l > 1 {
 		rx, ry = rx*math.Sqrt(l), ry*math.Sqrt(l)
@@ -218,7 +222,8 @@ func (s *pathScanner) nextNumbers(n int, isArc bool) ([]float64, bool) {
 
 func (s *pathScanner) nextNumber(isFlag bool) (float64, bool) {
 	s.skipSeparators()
-	begin, dot := s.pos, false
+	begin := s.pos
+	dot := false
 	for s.pos < len(s.data) {
 		c := s.data[s.pos]
 		sign := (c == '-' || c == '+') && s.pos == begin

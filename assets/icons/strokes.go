@@ -88,7 +88,9 @@ func elementStrokes(e xml.StartElement) ([]Stroke, error) {
 	case "line":
 		return []Stroke{{{a.number("x1"), a.number("y1")}, {a.number("x2"), a.number("y2")}}}, nil
 	case "circle":
-		x, y, r := a.number("cx"), a.number("cy"), a.number("r")
+		x := a.number("cx")
+		y := a.number("cy")
+		r := a.number("r")
 		return flattenPath(fmt.Sprintf("M%g %gA%g %g 0 1 1 %g %gA%g %g 0 1 1 %g %gZ", x-r, y, r, r, x+r, y, r, r, x-r, y))
 	case "rect":
 		return flattenPath(roundRectPath(a))
@@ -104,7 +106,10 @@ func elementStrokes(e xml.StartElement) ([]Stroke, error) {
 }
 
 func roundRectPath(a attributes) string {
-	x, y, w, h := a.number("x"), a.number("y"), a.number("width"), a.number("height")
+	x := a.number("x")
+	y := a.number("y")
+	w := a.number("width")
+	h := a.number("height")
 	r := max(a.number("rx"), a.number("ry"))
 	return fmt.Sprintf("M%g %gh%ga%g %g 0 0 1 %g %gv%ga%g %g 0 0 1 %g %gh%ga%g %g 0 0 1 %g %gv%ga%g %g 0 0 1 %g %gZ",
 		x+r, y, w-2*r, r, r, r, r, h-2*r, r, r, -r, r, 2*r-w, r, r, -r, -r, 2*r-h, r, r, r, -r)

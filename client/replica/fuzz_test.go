@@ -22,13 +22,15 @@ func callAllMethods(t *testing.T, r *replica.Replica) {
 		meeting.RemoveDocument{Item: "i1", Document: "d1"}, meeting.Close{},
 	} {
 		_ = r.CheckCommand(noon, "m1", c) // a refusal is fine
-		if _, err := r.Submit(noon, string(rune('a'+i)), "meeting/m1", c); err != nil && !errors.Is(err, replica.ErrInvalidCommand) && !errors.Is(err, replica.ErrOutboxFull) {
+		_, err := r.Submit(noon, string(rune('a'+i)), "meeting/m1", c)
+		if err != nil && !errors.Is(err, replica.ErrInvalidCommand) && !errors.Is(err, replica.ErrOutboxFull) {
 			t.Fatal(err)
 		}
 	}
 	s, _ := r.Meeting("m1")
 	for id := range s.Items {
-		_, _ = s.ItemNumber(id), s.ItemDetails(id)
+		_ = s.ItemNumber(id)
+		_ = s.ItemDetails(id)
 		for _, d := range s.Contents[id].Documents {
 			_, _ = d.Version(0)
 		}

@@ -76,7 +76,9 @@ func (r *Replica) evictLayer(sub *meetingSubscription, layerID meeting.LayerID, 
 	if l.hasCachedState {
 		effects.markChanged(inkStream(sub.id, layerID))
 	}
-	l.hasCachedState, l.epoch, l.seq = false, "", 0
+	l.hasCachedState = false
+	l.epoch = ""
+	l.seq = 0
 	sub.confirmedState = sub.confirmedState.Without(meeting.InkStream(layerID))
 	if !l.isOpen && l.pendingResponses == 0 {
 		delete(sub.layers, layerID)
@@ -129,7 +131,9 @@ func (r *Replica) evictNotes(sub *meetingSubscription, effects *Effects) {
 	if sub.notes.hasCachedState {
 		effects.markChanged(protocol.PrivateStream(sub.id))
 	}
-	sub.notes.hasCachedState, sub.notes.epoch, sub.notes.seq = false, "", 0
+	sub.notes.hasCachedState = false
+	sub.notes.epoch = ""
+	sub.notes.seq = 0
 	sub.notes.confirmedNotes = notes.State{}
 }
 

@@ -31,7 +31,8 @@ func TestSharedLayerAcrossDisconnect(t *testing.T) {
 	if code := d.execute("an", "other", meeting.OpenInk{Item: "i1"}); code != "" {
 		t.Fatal(code)
 	}
-	if code := d.execute("binh", "other2", meeting.AddStroke{Item: "i1", Document: "d1", Stroke: d.state.Layers[testLayer].StrokesOnPage(0)[0]}); code != string(meeting.IDAlreadyUsed) {
+	code := d.execute("binh", "other2", meeting.AddStroke{Item: "i1", Document: "d1", Stroke: d.state.Layers[testLayer].StrokesOnPage(0)[0]})
+	if code != string(meeting.IDAlreadyUsed) {
 		t.Fatal(code)
 	}
 	other := d.state.Layers[testLayer].StrokesOnPage(0)[0]
@@ -65,7 +66,8 @@ func pendingCommandBody(t *testing.T, tab *tablet, i int) json.RawMessage {
 // shown again.
 func TestHiddenLayerIsEvicted(t *testing.T) { // [W1a]
 	d := newInkServer(t)
-	chair, x := newTablet(t, d, "an"), newTablet(t, d, "binh")
+	chair := newTablet(t, d, "an")
+	x := newTablet(t, d, "binh")
 	for _, y := range []*tablet{chair, x} {
 		y.applyEffects(y.OpenMeeting("m1"))
 		y.connect()

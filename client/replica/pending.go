@@ -176,7 +176,8 @@ func (r *Replica) handleDone(m protocol.Message, effects *Effects) {
 		return
 	}
 	p := r.pendingCommands[i]
-	p.acked, p.positionsAfterCommand = true, m.PositionsAfterCommand
+	p.acked = true
+	p.positionsAfterCommand = m.PositionsAfterCommand
 	if p.meetingID == "" {
 		return
 	}
@@ -194,7 +195,8 @@ func (r *Replica) handleRefused(m protocol.Message, effects *Effects) {
 	}
 	p := r.pendingCommands[i]
 	if protocol.IsTransient(m.Code) {
-		p.needsRetry, effects.TransientRefusalCode = true, m.Code
+		p.needsRetry = true
+		effects.TransientRefusalCode = m.Code
 		return
 	}
 	r.pendingCommands = slices.Delete(r.pendingCommands, i, i+1)
@@ -292,7 +294,8 @@ func (r *Replica) recomputeAllPredictions(effects *Effects) {
 // order. A command that is no longer valid is skipped but stays pending, because only the server may refuse it.
 func (r *Replica) recomputePrediction(sub *meetingSubscription, effects *Effects) {
 	effects.markChanged(sub.predictedStreams...)
-	sub.predictedState, sub.predictedStreams = sub.confirmedState, nil
+	sub.predictedState = sub.confirmedState
+	sub.predictedStreams = nil
 	sub.notes.predictedNotes = sub.notes.confirmedNotes
 	for _, p := range r.pendingCommands {
 		if p.meetingID == sub.id && !p.hasConfirmedEvent {

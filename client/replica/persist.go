@@ -141,7 +141,9 @@ func (k savedCommand) decode() (*pendingCommand, error) {
 // mergeAck marks p as acknowledged if other is acknowledged. p and other must be two copies of one command.
 func (p *pendingCommand) mergeAck(other *pendingCommand) {
 	if other.acked && !p.acked {
-		p.acked, p.positionsAfterCommand, p.reportedAsDone = true, other.positionsAfterCommand, other.reportedAsDone
+		p.acked = true
+		p.positionsAfterCommand = other.positionsAfterCommand
+		p.reportedAsDone = other.reportedAsDone
 	}
 }
 
@@ -252,7 +254,8 @@ func (k *savedState) add(stream string, streamSub *subscription, snapshot []byte
 func (r *Replica) Import(data []byte) (Effects, error) {
 	var e Effects
 	var in savedState
-	if err := json.Unmarshal(data, &in); err != nil || in.FormatVersion != storageFormatVersion || in.ReducerVersions != r.newSavedState().ReducerVersions {
+	err := json.Unmarshal(data, &in)
+	if err != nil || in.FormatVersion != storageFormatVersion || in.ReducerVersions != r.newSavedState().ReducerVersions {
 		return e, fmt.Errorf("%w: state", ErrUnreadableSavedState)
 	}
 	if in.Person != r.options.Person || r.roomID != "" && in.Room != "" && in.Room != r.roomID {
@@ -260,7 +263,8 @@ func (r *Replica) Import(data []byte) (Effects, error) {
 	}
 	trial := New(r.options) // import into a scratch replica, so that corrupt data has no effect
 	for _, k := range in.Streams {
-		if name, _ := protocol.ParseStream(k.Stream); name.Kind == protocol.StreamPrivateNotes && in.NotesReducerVersion != notes.ReducerVersion || name.Kind == protocol.StreamTasks && in.TasksReducerVersion != task.ReducerVersion {
+		name, _ := protocol.ParseStream(k.Stream)
+		if name.Kind == protocol.StreamPrivateNotes && in.NotesReducerVersion != notes.ReducerVersion || name.Kind == protocol.StreamTasks && in.TasksReducerVersion != task.ReducerVersion {
 			continue
 		}
 		if err := trial.importStream(k); err != nil {
@@ -301,33 +305,44 @@ func (r *Replica) importStream(k savedStream) error {
 	if err := r.restoreStreamSnapshot(name, f, k.Snapshot); err != nil {
 		return fmt.Errorf("%w: %w", ErrUnreadableSavedState, err)
 	}
-	l.hasCachedState, l.epoch, l.seq = true, k.Epoch, k.Seq
+	l.hasCachedState = true
+	l.epoch = k.Epoch
+	l.seq = k.Seq
 	return nil
 }
 
 func (r *Replica) mergeFrom(from *Replica, effects *Effects) {
 	if from.rosterSub.hasCachedState && !r.rosterSub.hasCachedState {
-		r.rosterSub, r.roster = from.rosterSub, from.roster
+		r.rosterSub = from.rosterSub
+		r.roster = from.roster
 		effects.markChanged(protocol.RoomStream)
 		r.copyProjectorsToMeetings(effects)
 	}
 	if from.tasks.hasCachedState && !r.tasks.hasCachedState {
-		r.tasks.hasCachedState, r.tasks.epoch, r.tasks.seq = true, from.tasks.epoch, from.tasks.seq
+		r.tasks.hasCachedState = true
+		r.tasks.epoch = from.tasks.epoch
+		r.tasks.seq = from.tasks.seq
 		r.tasks.confirmedTasks = from.tasks.confirmedTasks
 		effects.markChanged(r.tasksStream())
 	}
 	for id, f := range from.meetings {
 		mine := r.meeting(id)
 		if f.notes.hasCachedState && !mine.notes.hasCachedState {
-			mine.notes.hasCachedState, mine.notes.epoch, mine.notes.seq = true, f.notes.epoch, f.notes.seq
+			mine.notes.hasCachedState = true
+			mine.notes.epoch = f.notes.epoch
+			mine.notes.seq = f.notes.seq
 			mine.notes.confirmedNotes = f.notes.confirmedNotes
 			effects.markChanged(protocol.PrivateStream(id))
 		}
 		if mine.hasCachedState || !f.hasCachedState {
 			continue
 		}
-		mine.hasCachedState, mine.epoch, mine.seq = true, f.epoch, f.seq
-		mine.items, mine.restrictedStreams, mine.confirmedState = f.items, f.restrictedStreams, f.confirmedState
+		mine.hasCachedState = true
+		mine.epoch = f.epoch
+		mine.seq = f.seq
+		mine.items = f.items
+		mine.restrictedStreams = f.restrictedStreams
+		mine.confirmedState = f.confirmedState
 		mine.confirmedState.RoomProjectors = r.roster.Projectors()
 		effects.markChanged(protocol.MeetingStream(id))
 		for _, item := range sortedItems(mine.items) {

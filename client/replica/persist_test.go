@@ -109,7 +109,8 @@ func TestImportOutboxIsAllOrNothing(t *testing.T) {
 	}
 	mine, _ := outbox("mine", replica.MaxPendingCommands-10)
 	_, other := outbox("other", 11)
-	if _, err := mine.ImportOutbox(other); !errors.Is(err, replica.ErrOutboxFull) || len(mine.PendingCommands()) != replica.MaxPendingCommands-10 {
+	_, err := mine.ImportOutbox(other)
+	if !errors.Is(err, replica.ErrOutboxFull) || len(mine.PendingCommands()) != replica.MaxPendingCommands-10 {
 		t.Errorf("%v, %d wait", err, len(mine.PendingCommands()))
 	}
 	_, other = outbox("other", 10)

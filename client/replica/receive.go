@@ -51,7 +51,8 @@ func (r *Replica) handleWelcome(localNow time.Time, m protocol.Message, effects 
 	if m.Person != string(r.options.Person) || r.roomID != "" && m.Room != r.roomID {
 		return ErrOtherRoom
 	}
-	r.roomID, r.phase = m.Room, ready
+	r.roomID = m.Room
+	r.phase = ready
 	if !m.Now.IsZero() {
 		// Assume that the server read its clock halfway between the "hello" and "welcome" messages.
 		r.clockOffset = m.Now.Sub(r.helloSentAt.Add(localNow.Sub(r.helloSentAt) / 2))
@@ -121,7 +122,11 @@ func (r *Replica) handleStream(m protocol.Message, effects *Effects) error {
 		effects.subscribe(markSubscriptionRequested(l, m.Stream))
 		return nil
 	}
-	l.hasCachedState, l.isLive, l.wantSnapshot, l.epoch, l.seq = true, true, false, m.Epoch, m.Seq
+	l.hasCachedState = true
+	l.isLive = true
+	l.wantSnapshot = false
+	l.epoch = m.Epoch
+	l.seq = m.Seq
 	r.onConfirmedStateChange(name, f, effects)
 	return nil
 }

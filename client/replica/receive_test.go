@@ -124,7 +124,8 @@ func TestMismatchedEventsTriggerSnapshotRequest(t *testing.T) { // [R6]
 			c := newSubscribedClient(t)
 			c.HandleDisconnected()
 			c.receiveWelcome()
-			m.Type, m.Stream = protocol.TypeStream, "item/m1/i1"
+			m.Type = protocol.TypeStream
+			m.Stream = "item/m1/i1"
 			e := c.receive(m)
 			want := protocol.Position{Stream: "item/m1/i1"}
 			if len(e.MessagesToSend) != 1 || e.MessagesToSend[0].Type != protocol.TypeSubscribe || len(e.MessagesToSend[0].StreamPositions) != 1 || e.MessagesToSend[0].StreamPositions[0] != want {
@@ -206,7 +207,8 @@ func TestCommandIsDoneOnlyAfterItsEvents(t *testing.T) { // [C9]
 	if len(e.DoneCommandIDs) != 0 || c.presentedPage() != 3 || !c.PendingCommands()[0].Acknowledged {
 		t.Fatalf("done %v, page %d, %+v", e.DoneCommandIDs, c.presentedPage(), c.PendingCommands())
 	}
-	if e = c.receive(pageShownMessage(4, 3, "k1", "member")); len(e.DoneCommandIDs) != 1 || c.presentedPage() != 3 || c.PendingCount() != 0 {
+	e = c.receive(pageShownMessage(4, 3, "k1", "member"))
+	if len(e.DoneCommandIDs) != 1 || c.presentedPage() != 3 || c.PendingCount() != 0 {
 		t.Errorf("done %v, page %d", e.DoneCommandIDs, c.presentedPage())
 	}
 }
@@ -226,7 +228,8 @@ func TestCreatedMeetingIsResubscribed(t *testing.T) { // [S6]
 	if len(e.MessagesToSend) != 1 || e.MessagesToSend[0].Type != protocol.TypeSubscribe || len(e.DoneCommandIDs) != 0 {
 		t.Fatalf("sent %+v, done %v", e.MessagesToSend, e.DoneCommandIDs)
 	}
-	if e = c.receive(snapshotMessage("meeting/m9", "e", 2, meeting.State{Phase: meeting.Published})); len(e.DoneCommandIDs) != 1 {
+	e = c.receive(snapshotMessage("meeting/m9", "e", 2, meeting.State{Phase: meeting.Published}))
+	if len(e.DoneCommandIDs) != 1 {
 		t.Errorf("done %v", e.DoneCommandIDs)
 	}
 }
@@ -317,7 +320,9 @@ func TestHelloFitsIntoAMessage(t *testing.T) { // [L1]
 	c := newClient(t, "member")
 	long := func(c string, i int) string { return fmt.Sprintf("%s%04d", strings.Repeat(c, 60), i) }
 	s := newRunningMeetingState()
-	s.Agenda, s.Items, s.Current = nil, map[meeting.ItemID]meeting.AgendaItem{}, ""
+	s.Agenda = nil
+	s.Items = map[meeting.ItemID]meeting.AgendaItem{}
+	s.Current = ""
 	for i := range meeting.MaxItems {
 		id := meeting.ItemID(long("i", i))
 		s.Agenda = append(s.Agenda, id)
@@ -354,14 +359,16 @@ func TestLargestMeetingLeavesStreamsForTheItemOnScreen(t *testing.T) { // [S7]
 	s.People["member"] = meeting.Participant{Person: "member", Name: "Thư ký", Roles: []meeting.Role{meeting.Secretary}}
 	for i := 2; i <= meeting.MaxItems; i++ {
 		id := meeting.ItemID(fmt.Sprint("i", i))
-		s.Agenda, s.Items[id] = append(s.Agenda, id), meeting.AgendaItem{ID: id, State: meeting.Waiting}
+		s.Agenda = append(s.Agenda, id)
+		s.Items[id] = meeting.AgendaItem{ID: id, State: meeting.Waiting}
 	}
 	subscribed := map[string]bool{}
 	var record func(e replica.Effects)
 	record = func(e replica.Effects) {
 		for _, m := range e.MessagesToSend {
 			for _, p := range m.StreamPositions {
-				if delete(subscribed, p.Stream); m.Type == protocol.TypeSubscribe {
+				delete(subscribed, p.Stream)
+				if m.Type == protocol.TypeSubscribe {
 					subscribed[p.Stream] = true
 					defer func() { record(c.receive(snapshotMessage(p.Stream, "e", 1, struct{}{}))) }()
 				}

@@ -180,7 +180,11 @@ func (streamSub *subscription) status() Status {
 
 // resetConnection clears the state that belongs to the lost connection.
 func (streamSub *subscription) resetConnection() {
-	streamSub.isLive, streamSub.pendingResponses, streamSub.ignoreResponses, streamSub.wantSnapshot, streamSub.refusalCode = false, 0, false, false, ""
+	streamSub.isLive = false
+	streamSub.pendingResponses = 0
+	streamSub.ignoreResponses = false
+	streamSub.wantSnapshot = false
+	streamSub.refusalCode = ""
 }
 
 // meetingSubscription holds the subscriptions and the states of one meeting.

@@ -28,7 +28,8 @@ func (streamSub *subscription) isRolledBack(m protocol.Message) bool {
 // applyRollback handles a server that has lost events which this replica has cached. It replaces the cached state with
 // the server's snapshot and records what was lost.
 func (r *Replica) applyRollback(name protocol.StreamName, sub *meetingSubscription, m protocol.Message, effects *Effects) error {
-	written, was := sub.notes.confirmedNotes, sub.confirmedState
+	written := sub.notes.confirmedNotes
+	was := sub.confirmedState
 	if err := r.restoreStreamSnapshot(name, sub, m.Snapshot); err != nil {
 		return err
 	}

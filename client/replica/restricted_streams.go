@@ -15,7 +15,9 @@ import (
 // restrictedStreamsToSubscribe returns the restricted streams that the user may read. Those of the agenda item in progress
 // come before those of the other items. In a very large meeting, the list is cut to leave reservedStreams free.
 func (r *Replica) restrictedStreamsToSubscribe(sub *meetingSubscription) (out []protocol.StreamName) {
-	s, me, items := sub.confirmedState, r.options.Person, r.itemsToSubscribe(sub)
+	s := sub.confirmedState
+	me := r.options.Person
+	items := r.itemsToSubscribe(sub)
 	first, others := sub.splitItemsByPriority(items)
 	ofItems := slices.Concat(s.LimitedStreamsOfItems(me, first), s.LimitedStreamsOfItems(me, others))
 	room := max(protocol.MaxStreams-reservedStreams-len(items), 0)
@@ -39,7 +41,8 @@ func (sub *meetingSubscription) splitItemsByPriority(items []meeting.ItemID) (fi
 	if fitsWithRestrictedStreams(len(items)) {
 		return nil, items
 	}
-	s, postponed := sub.confirmedState, 0
+	s := sub.confirmedState
+	postponed := 0
 	for _, id := range items {
 		isPostponed := s.Items[id].State == meeting.Postponed
 		if isPostponed {
@@ -136,7 +139,9 @@ func (r *Replica) evictRestrictedStream(sub *meetingSubscription, name protocol.
 	if l.hasCachedState {
 		effects.markChanged(name.String())
 	}
-	l.hasCachedState, l.epoch, l.seq = false, "", 0
+	l.hasCachedState = false
+	l.epoch = ""
+	l.seq = 0
 	sub.confirmedState = sub.confirmedState.Without(name.Stream)
 }
 

@@ -38,7 +38,8 @@ func newSecretaryClient(t *testing.T) *client {
 	c.OpenMeeting("m1")
 	c.receiveWelcome()
 	c.receive(snapshotMessage("meeting/m1", "e", 5, stateWithSecretary()))
-	if got := requestedStreams(c); !slices.Equal(got, []string{"item/m1/i1", "inbox/m1/member", "secretariat/m1", "absence/m1", "secretariat/m1/i1", "script/m1/i1"}) {
+	got := requestedStreams(c)
+	if !slices.Equal(got, []string{"item/m1/i1", "inbox/m1/member", "secretariat/m1", "absence/m1", "secretariat/m1/i1", "script/m1/i1"}) {
 		t.Fatalf("a secretary follows %v", got)
 	}
 	c.receive(snapshotMessage("item/m1/i1", "e", 3, newRunningItemContent()))
@@ -81,7 +82,8 @@ func TestOnlySecretariesSubscribeToSecretariat(t *testing.T) { // [A8]
 // A note is shown immediately and survives an offline restart.
 func TestNotesSurviveOfflineRestart(t *testing.T) { // [C9]
 	c := newSecretaryClient(t)
-	if _, err := c.Submit(noon, "k1", "item/m1/i1", meeting.TakeNote{Item: "i1", Note: "b", At: noon.Add(time.Second), Text: "Hai"}); err != nil {
+	_, err := c.Submit(noon, "k1", "item/m1/i1", meeting.TakeNote{Item: "i1", Note: "b", At: noon.Add(time.Second), Text: "Hai"})
+	if err != nil {
 		t.Fatal(err)
 	}
 	if noteIDs(c) != "ab" {
@@ -107,7 +109,8 @@ func TestNotesSurviveOfflineRestart(t *testing.T) { // [C9]
 	}
 	again.OpenMeeting("m1")
 	hello := again.HandleConnected(noon)
-	if at := hello[0].StreamPositions; !slices.ContainsFunc(at, func(p protocol.Position) bool { return p.Stream == "secretariat/m1/i1" && p.Seq == 1 }) {
+	at := hello[0].StreamPositions
+	if !slices.ContainsFunc(at, func(p protocol.Position) bool { return p.Stream == "secretariat/m1/i1" && p.Seq == 1 }) {
 		t.Errorf("goes on from %+v", at)
 	}
 }

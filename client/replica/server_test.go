@@ -84,7 +84,9 @@ func (s *fakeServer) restart() {
 		c.device.loseConnection(c)
 	}
 	s.conns = nil
-	s.roster, s.meetings, s.refusals = roster.State{}, map[string]meeting.State{}, map[string]*meeting.Refusal{}
+	s.roster = roster.State{}
+	s.meetings = map[string]meeting.State{}
+	s.refusals = map[string]*meeting.Refusal{}
 	at := map[string]int{}
 	for _, w := range s.orderedLog {
 		s.apply(w.stream, s.eventsByStream[w.stream][at[w.stream]])
@@ -173,7 +175,8 @@ func (s *fakeServer) broadcast(stream string, e protocol.Event) {
 		if !c.subscribedStreams[stream] {
 			continue
 		}
-		if last := len(c.messagesToClient) - 1; last >= 0 && c.messagesToClient[last].Type == protocol.TypeEvents && c.messagesToClient[last].Stream == stream {
+		last := len(c.messagesToClient) - 1
+		if last >= 0 && c.messagesToClient[last].Type == protocol.TypeEvents && c.messagesToClient[last].Stream == stream {
 			c.messagesToClient[last].Events = append(c.messagesToClient[last].Events, e)
 		} else if s.rnd.IntN(3) == 0 {
 			c.messagesToClient = append(c.messagesToClient, protocol.Message{Type: protocol.TypeEvents, Stream: stream, Events: []protocol.Event{e}})
@@ -341,7 +344,8 @@ func (s *fakeServer) commit(id, command string, events []meeting.Event, b *unsen
 		}
 		stored := s.appendEvent(stream, protocol.Event{Command: command, At: e.At, By: string(e.By), For: string(e.For), Body: body})
 		s.apply(stream, stored)
-		b.streams, b.events = append(b.streams, stream), append(b.events, stored)
+		b.streams = append(b.streams, stream)
+		b.events = append(b.events, stored)
 		last[stream] = stored.Seq
 	}
 	var positions []protocol.Position
@@ -377,7 +381,11 @@ func (s *fakeServer) withEpoch(positions []protocol.Position) []protocol.Positio
 
 func (s *fakeServer) withRosterNames(c meeting.Command, who meeting.PersonID) meeting.Command {
 	fill := func(p meeting.Participant, from roster.Person) meeting.Participant {
-		p.Person, p.Name, p.Position, p.Unit, p.Order = from.ID, from.Name, from.Position, from.Unit, from.Order
+		p.Person = from.ID
+		p.Name = from.Name
+		p.Position = from.Position
+		p.Unit = from.Unit
+		p.Order = from.Order
 		return p
 	}
 	switch c := c.(type) {

@@ -425,7 +425,9 @@ func (sim *simulation) runUntilIdle() {
 
 // randomCommand generates a command that is usually valid for the device.
 func (sim *simulation) randomCommand(d *device) meeting.Command {
-	item, doc, who := pick(sim, simulatedItemIDs), pick(sim, simulatedDocumentIDs), pick(sim, simulatedPeople)
+	item := pick(sim, simulatedItemIDs)
+	doc := pick(sim, simulatedDocumentIDs)
+	who := pick(sim, simulatedPeople)
 	if s, ok := d.replica.Meeting("m1"); ok && s.Current != "" && sim.rnd.IntN(2) == 0 {
 		item = s.Current
 	}

@@ -15,7 +15,8 @@ import (
 // before other data.
 func (r *Replica) HandleConnected(localNow time.Time) []protocol.Message {
 	r.resetConnection()
-	r.phase, r.helloSentAt = awaitingWelcome, localNow
+	r.phase = awaitingWelcome
+	r.helloSentAt = localNow
 	var requests []protocol.Position
 	for _, f := range r.openMeetings() {
 		requests = append(requests, markSubscriptionRequested(&f.subscription, protocol.MeetingStream(f.id)))
@@ -48,7 +49,9 @@ func (r *Replica) HandleConnected(localNow time.Time) []protocol.Message {
 	}
 	requests = append(requests, markSubscriptionRequested(&r.rosterSub, protocol.RoomStream))
 	out := splitPositionsIntoMessages(protocol.TypeHello, requests)
-	out[0].Version, out[0].ClientID, out[0].Program = protocol.Version, r.options.Client, r.options.Program
+	out[0].Version = protocol.Version
+	out[0].ClientID = r.options.Client
+	out[0].Program = r.options.Program
 	out[0].Now = localNow.UTC().Truncate(time.Second)
 	return out
 }
@@ -258,7 +261,10 @@ func (r *Replica) evictMeeting(sub *meetingSubscription, effects *Effects) {
 	if sub.hasCachedState {
 		effects.markChanged(protocol.MeetingStream(sub.id))
 	}
-	sub.hasCachedState, sub.epoch, sub.seq, sub.title = false, "", 0, sub.confirmedState.Title
+	sub.hasCachedState = false
+	sub.epoch = ""
+	sub.seq = 0
+	sub.title = sub.confirmedState.Title
 	sub.confirmedState = sub.confirmedState.Without(meeting.MeetingStream())
 	r.reconcileSubscriptions(sub, effects)
 }
@@ -269,7 +275,9 @@ func (r *Replica) evictItem(sub *meetingSubscription, id meeting.ItemID, effects
 	if l.hasCachedState {
 		effects.markChanged(protocol.ItemStream(sub.id, string(id)))
 	}
-	l.hasCachedState, l.epoch, l.seq = false, "", 0
+	l.hasCachedState = false
+	l.epoch = ""
+	l.seq = 0
 	sub.confirmedState = sub.confirmedState.Without(meeting.ItemStream(id)).Without(meeting.SealedStream(id))
 	delete(sub.locallyAddedItems, id)
 }
@@ -278,10 +286,13 @@ func (r *Replica) evictItem(sub *meetingSubscription, id meeting.ItemID, effects
 // after which the server should continue sending events.
 func markSubscriptionRequested(streamSub *subscription, stream string) protocol.Position {
 	streamSub.pendingResponses++
-	streamSub.isLive, streamSub.ignoreResponses, streamSub.refusalCode = false, false, ""
+	streamSub.isLive = false
+	streamSub.ignoreResponses = false
+	streamSub.refusalCode = ""
 	p := protocol.Position{Stream: stream}
 	if streamSub.hasCachedState && !streamSub.wantSnapshot {
-		p.Epoch, p.Seq = streamSub.epoch, streamSub.seq
+		p.Epoch = streamSub.epoch
+		p.Seq = streamSub.seq
 	}
 	return p
 }

@@ -72,7 +72,9 @@ func (r *Replica) decideTask(c task.Command, at time.Time) ([]task.Event, error)
 			w.Assigner.Person = r.options.Person
 		}
 		a.MayAssignFor = []task.PersonID{w.Assigner.Person}
-		w.Assigner, w.Assignee, w.Helpers = r.partyFromRoster(w.Assigner), r.partyFromRoster(w.Assignee), r.partiesFromRoster(w.Helpers)
+		w.Assigner = r.partyFromRoster(w.Assigner)
+		w.Assignee = r.partyFromRoster(w.Assignee)
+		w.Helpers = r.partiesFromRoster(w.Helpers)
 		c = w
 	case task.Reassign:
 		w.To = r.partyFromRoster(w.To)
@@ -131,7 +133,8 @@ func (r *Replica) predictTaskCommand(p *pendingCommand) {
 // list. recomputePrediction does this for a meeting.
 func (r *Replica) recomputePredictedTasks(effects *Effects) {
 	was := r.tasks.hasPredictedChanges
-	r.tasks.predictedTasks, r.tasks.hasPredictedChanges = r.tasks.confirmedTasks, false
+	r.tasks.predictedTasks = r.tasks.confirmedTasks
+	r.tasks.hasPredictedChanges = false
 	for _, p := range r.pendingCommands {
 		if p.meetingID == "" && !p.hasConfirmedEvent {
 			r.predictTaskCommand(p)

@@ -133,7 +133,8 @@ func (b *buildInfo) writePDFEngine(pdfiumPath, outputDir string, quality int, pr
 	var index []indexedFont
 	fonts := pdffonts.Files()
 	for _, path := range slices.Sorted(maps.Keys(fonts)) {
-		name, font := filepath.Base(path), fonts[path]
+		name := filepath.Base(path)
+		font := fonts[path]
 		if b.Fonts[name], err = writeCompressed(filepath.Join(outputDir, name), font, quality, previous.Fonts[name]); err != nil {
 			return err
 		}

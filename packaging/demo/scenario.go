@@ -103,7 +103,8 @@ func (s *scenario) openMeeting(ctx context.Context) error {
 	for _, id := range m.Agenda {
 		for _, d := range m.Contents[id].Documents {
 			if s.item == "" && d.LatestVersion().Pages >= 4 {
-				s.item, s.presentedPage = id, meeting.PageRef{Document: d.ID, Version: d.LatestVersion().Number, Page: 1}
+				s.item = id
+				s.presentedPage = meeting.PageRef{Document: d.ID, Version: d.LatestVersion().Number, Page: 1}
 			}
 		}
 	}

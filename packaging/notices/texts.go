@@ -40,8 +40,10 @@ type thirdPartyComponent struct {
 // that lists these packages.
 func writeNotices(out io.Writer, linked []goListPackage) error {
 	own, err := goStdlibComponent()
-	parts, missing := []thirdPartyComponent{own}, []error{err}
-	folders, names := map[string][]string{}, []string{} // by module: the directories in use
+	parts := []thirdPartyComponent{own}
+	missing := []error{err}
+	folders := map[string][]string{}
+	names := []string{} // by module: the directories in use
 	for _, p := range linked {
 		if p.Module == nil {
 			missing = append(missing, fmt.Errorf("%s belongs to no module", p.ImportPath))
@@ -110,7 +112,8 @@ func licenceDirs(p goListPackage) []string {
 // readComponent collects the notice files in the given directories. It returns an error if none of the files is a
 // licence.
 func readComponent(name string, folders []string) (thirdPartyComponent, error) {
-	p, ok := thirdPartyComponent{name: name}, false
+	p := thirdPartyComponent{name: name}
+	ok := false
 	slices.Sort(folders)
 	for _, folder := range slices.Compact(folders) {
 		files, err := os.ReadDir(folder)

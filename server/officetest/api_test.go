@@ -25,7 +25,8 @@ func useAPI(o *office) (check func()) {
 	o.call(secretary, http.MethodDelete, account+"/keys/"+old.Accounts[0].Keys[0].ID, nil, nil)
 	id := draftAprilMeeting(o, current.Secret, http.StatusCreated)
 	return func() {
-		if again := draftAprilMeeting(o, current.Secret, http.StatusOK); again != id || len(o.state(secretary, id).Contents["economy"].Documents) != 1 {
+		again := draftAprilMeeting(o, current.Secret, http.StatusOK)
+		if again != id || len(o.state(secretary, id).Contents["economy"].Documents) != 1 {
 			o.t.Errorf("the repeated request gave the meeting %s instead of %s, or another document", again, id)
 		}
 		past := callAPI[integration.MeetingPage](o, current.Secret, http.MethodGet, "/meetings?when=past&person="+finance, nil, http.StatusOK)
@@ -38,7 +39,8 @@ func useAPI(o *office) (check func()) {
 		if len(d) != 1 || d[0].Votes[0].Verdict != "passed" {
 			o.t.Errorf("decisions: %+v", d)
 		}
-		if p := callAPI[protocol.Problem](o, old.Secret, http.MethodGet, "/tasks", nil, http.StatusUnauthorized); p.Code != protocol.CodeAPIKeyRevoked {
+		p := callAPI[protocol.Problem](o, old.Secret, http.MethodGet, "/tasks", nil, http.StatusUnauthorized)
+		if p.Code != protocol.CodeAPIKeyRevoked {
 			o.t.Errorf("the revoked key got %+v", p)
 		}
 	}

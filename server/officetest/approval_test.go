@@ -31,7 +31,8 @@ func holdShortMeeting(o *office, body org.BodyID, chair meeting.PersonID, plans 
 	o.send(clerk, id, meeting.Publish{}, meeting.RecordPresence{People: present, As: attendance.Present})
 	o.send(chair, id, meeting.OpenSitting{})
 	for n, plan := range plans {
-		item, tally := meeting.ItemID(fmt.Sprint("i", n)), poll.ManualTally{Counts: []int{len(present), 0, 0}, Cast: len(present)}
+		item := meeting.ItemID(fmt.Sprint("i", n))
+		tally := poll.ManualTally{Counts: []int{len(present), 0, 0}, Cast: len(present)}
 		o.send(chair, id, meeting.SetItemState{Item: item, To: meeting.Running}, meeting.PrepareVote{Item: item, Vote: "v", Plan: plan},
 			meeting.EnterManualTally{Item: item, Vote: "v", Tally: tally}, meeting.AnnounceVote{Item: item, Vote: "v"})
 	}
@@ -73,7 +74,9 @@ func TestDocumentsForApproval(t *testing.T) {
 
 func planDraft() decree30.Document {
 	out := feeDraft("150.000")
-	out.Kind, out.Head.Issuer[0], out.Head.Number = "KẾ HOẠCH", "ỦY BAN NHÂN DÂN", "      /KH-UBND"
+	out.Kind = "KẾ HOẠCH"
+	out.Head.Issuer[0] = "ỦY BAN NHÂN DÂN"
+	out.Head.Number = "      /KH-UBND"
 	out.Right.Lines = []string{"TM. ỦY BAN NHÂN DÂN", "CHỦ TỊCH"}
 	return out
 }

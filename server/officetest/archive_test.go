@@ -62,11 +62,13 @@ func TestIncomingFilesKeepTheirCommentsAndSignedVersions(t *testing.T) { // [H19
 		t.Errorf("comments: %+v", info.Comments)
 	}
 	var found protocol.SearchResponse
-	if o.call(dossierChair, http.MethodGet, "/v1/meetings/"+dossierMeeting+"/search?q="+url.QueryEscape("bo dieu nay"), nil, &found); len(found.Hits) != 1 {
+	o.call(dossierChair, http.MethodGet, "/v1/meetings/"+dossierMeeting+"/search?q="+url.QueryEscape("bo dieu nay"), nil, &found)
+	if len(found.Hits) != 1 {
 		t.Errorf("search in a comment: %+v", found)
 	}
 
-	paper, signer := signaturetest.New(t, "Chi 15 ty"), signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029)
+	paper := signaturetest.New(t, "Chi 15 ty")
+	signer := signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029)
 	paper.Sign(signer, o.now)
 	signed := paper.Bytes()
 	paper.Appearance = signaturetest.Appearance{Rect: "[60 680 330 740]", Content: "1 g 114 695 29 28 re f"}
@@ -92,7 +94,9 @@ func TestArchivePackageOfRealFiles(t *testing.T) { // [X5] [X11] [O19]
 	prereq.RequirePrograms(t, "soffice")
 	o := startDossierMeeting(t)
 	draft := feeDraft("50.000")
-	draft.Head.Number, draft.Head.PlaceAndDate, draft.Head.Draft = "12/NQ-HĐND", "Hải Lam, ngày 02 tháng 11 năm 2026", false
+	draft.Head.Number = "12/NQ-HĐND"
+	draft.Head.PlaceAndDate = "Hải Lam, ngày 02 tháng 11 năm 2026"
+	draft.Head.Draft = false
 	var word bytes.Buffer
 	o.must(draft.DOCX(&word))
 	o.attach("nghi-quyet.docx", word.Bytes())
@@ -104,7 +108,8 @@ func TestArchivePackageOfRealFiles(t *testing.T) { // [X5] [X11] [O19]
 
 	var contents protocol.ArchiveContents
 	o.call(clerk, http.MethodGet, "/v1/meetings/"+dossierMeeting+"/archive/contents", nil, &contents)
-	if got := fmt.Sprint(contents.Warnings, contents.Documents[0].Number, contents.Documents[0].Date, contents.Documents[0].Issuer, contents.Documents[1].Issuer); got !=
+	got := fmt.Sprint(contents.Warnings, contents.Documents[0].Number, contents.Documents[0].Date, contents.Documents[0].Issuer, contents.Documents[1].Issuer)
+	if got !=
 		"[{minutes_not_issued }]12/NQ-HĐND2026-11-02HỘI ĐỒNG NHÂN DÂN THÀNH PHỐ HẢI LAM" {
 		t.Errorf("before packing: %s", got)
 	}
@@ -133,7 +138,8 @@ func TestArchivePackageOfRealFiles(t *testing.T) { // [X5] [X11] [O19]
 	if !strings.Contains(text, servertest.RecognizedText) {
 		t.Errorf("no file has the words of the scan:\n%s", text)
 	}
-	if o.call(clerk, http.MethodGet, "/v1/meetings/"+dossierMeeting+"/archive/contents", nil, &contents); contents.Documents[1].Issuer != "Ban Quản lý chợ" || !contents.Documents[1].Confirmed {
+	o.call(clerk, http.MethodGet, "/v1/meetings/"+dossierMeeting+"/archive/contents", nil, &contents)
+	if contents.Documents[1].Issuer != "Ban Quản lý chợ" || !contents.Documents[1].Confirmed {
 		t.Errorf("after packing: %+v", contents.Documents)
 	}
 }
@@ -163,7 +169,8 @@ func TestIndexDoesNotCallATypedDocumentWithAnAnnexAScan(t *testing.T) { // [X5]
 }
 
 func TestIssuingKeepsTheRevocationListsOfItsDay(t *testing.T) { // [O19]
-	o, authority := startDossierMeeting(t), signtest.NewTimestampAuthority()
+	o := startDossierMeeting(t)
+	authority := signtest.NewTimestampAuthority()
 	o.send(dossierChair, dossierMeeting, meeting.OpenSitting{}, meeting.Close{})
 	o.call(clerk, http.MethodPost, "/v1/signature-trust", authority.Issuer.Raw, nil)
 	o.call(clerk, http.MethodPost, "/v1/signature-trust", authority.RevocationListAt(o.now), nil)

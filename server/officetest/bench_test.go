@@ -75,7 +75,8 @@ func cpuTime() time.Duration {
 // on other programs.
 func timeRuns(b *testing.B, runs int, f func() error) (median, cpu time.Duration) {
 	const precision = 100 * time.Microsecond
-	durations, cpuBefore := make([]time.Duration, runs), cpuTime()
+	durations := make([]time.Duration, runs)
+	cpuBefore := cpuTime()
 	for i := range durations {
 		start := time.Now()
 		if err := f(); err != nil {

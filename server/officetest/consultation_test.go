@@ -26,7 +26,8 @@ func askForWrittenOpinions(o *office) (check func()) {
 	for _, person := range members {
 		p := meeting.Participant{Person: person, Member: true}
 		if person == chair {
-			p.Chairman, p.Roles = true, []meeting.Role{meeting.Chair}
+			p.Chairman = true
+			p.Roles = []meeting.Role{meeting.Chair}
 		}
 		o.send(secretary, id, meeting.SetParticipant{Participant: p})
 	}
@@ -51,7 +52,8 @@ func askForWrittenOpinions(o *office) (check func()) {
 	o.call(chair, http.MethodPost, summary+"approve", protocol.OfficialFile{Version: 1, Hash: status.Document.Latest().File.Hash}, nil)
 	return func() {
 		s := o.state(secretary, id)
-		result, state := s.ConsultationQuestions()[0].Result, s.OfficialDocument(meeting.OfficialRef{Type: official.OpinionSummary}).Latest().State
+		result := s.ConsultationQuestions()[0].Result
+		state := s.OfficialDocument(meeting.OfficialRef{Type: official.OpinionSummary}).Latest().State
 		_, hasLateAnswer := s.Secretariat[meeting.ConsultationItem].Answers.Find(finance, true)
 		if result.Verdict != poll.Passed || result.For != 3 || result.Base != 5 || state != official.Approved || !hasLateAnswer {
 			o.t.Errorf("written opinions: result %+v, summary %s, late answer kept: %t", result, state, hasLateAnswer)

@@ -27,7 +27,9 @@ func sessionTime(day, hour, minute int) time.Time {
 
 func motion(kind meeting.VoteKind, question string, draft meeting.DocumentID) meeting.VotePlan {
 	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
-	plan.Kind, plan.Question, plan.About.Document = kind, question, draft
+	plan.Kind = kind
+	plan.Question = question
+	plan.About.Document = draft
 	return plan
 }
 
@@ -65,7 +67,8 @@ func prepareSession(o *office) {
 		return meeting.AddItem{ID: id, Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: title, Reporter: reporter}}
 	}
 	complaint := item("complaint", "Xem xét đơn tố cáo", "")
-	complaint.Restricted, complaint.Audience = true, append([]meeting.PersonID{clerk}, deputies...)
+	complaint.Restricted = true
+	complaint.Audience = append([]meeting.PersonID{clerk}, deputies...)
 	budget := o.uploadAs("du-toan.pdf", func(w io.Writer) error {
 		content, err := os.ReadFile("../internal/app/demodata/documents/du-thao-nghi-quyet.pdf")
 		o.must(err)
@@ -127,7 +130,9 @@ func playSecondDay(o *office) {
 
 	o.startItem(sessionTime(10, 10, 0), "election")
 	election, _ := meeting.VoteTemplate(meeting.TemplateElection)
-	election.Question, election.Poll.MaxChoices, election.Poll.Rule.Seats = "Bầu bổ sung Ủy viên Ủy ban nhân dân thành phố", 2, 2
+	election.Question = "Bầu bổ sung Ủy viên Ủy ban nhân dân thành phố"
+	election.Poll.MaxChoices = 2
+	election.Poll.Rule.Seats = 2
 	election.Poll.Options = []poll.Option{{Label: "Ông Hà Thiện Lương"}, {Label: "Bà Trương Thị Lan Chi"}, {Label: "Ông Châu Bảo Toàn"}}
 	count := func(vote meeting.VoteID, invalid int, counts ...int) {
 		o.send(clerk, session, meeting.EnterManualTally{Item: "election", Vote: vote, Tally: poll.ManualTally{Counts: counts, Cast: 9, Invalid: invalid, Chairman: -1}})

@@ -15,7 +15,8 @@ import (
 // exportTheQuarter takes out a pack, an archive package, and all data as the secretary and as a member.
 func exportTheQuarter(o *office) (check func()) {
 	o.setTime(date(time.March, 31, 15, 0))
-	if pack := o.export(deputy, protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: "march"}); !bytes.HasSuffix(pack, []byte("%%EOF\n")) {
+	pack := o.export(deputy, protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: "march"})
+	if !bytes.HasSuffix(pack, []byte("%%EOF\n")) {
 		o.t.Errorf("the pack has %d bytes and no end", len(pack))
 	}
 	o.verifyExport(secretary, protocol.ExportRequest{Kind: protocol.ExportArchive, Meeting: "january", Dossier: protocol.Dossier{Office: "H26.12", Number: "01.VP", Retention: 1}})
@@ -25,7 +26,8 @@ func exportTheQuarter(o *office) (check func()) {
 		o.t.Errorf("a member's export lacks a meeting or the tasks: %+v", own)
 	}
 	return func() {
-		if after := o.verifyExport(secretary, everything); after.Files != before.Files || after.Events != before.Events || after.Logs < len(regularMeetings) {
+		after := o.verifyExport(secretary, everything)
+		if after.Files != before.Files || after.Events != before.Events || after.Logs < len(regularMeetings) {
 			o.t.Errorf("exported %+v before the restart, and %+v after it", before, after)
 		}
 	}
@@ -44,7 +46,8 @@ func (o *office) verifyExport(person meeting.PersonID, request protocol.ExportRe
 	path := filepath.Join(o.t.TempDir(), "export.zip")
 	o.must(os.WriteFile(path, o.export(person, request), 0o600))
 	report, err := export.Verify(path, export.Room{})
-	if o.must(err); len(report.Problems) > 0 {
+	o.must(err)
+	if len(report.Problems) > 0 {
 		o.t.Errorf("the %s export of %s: %q", request.Kind, person, report.Problems)
 	}
 	return report

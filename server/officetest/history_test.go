@@ -118,14 +118,16 @@ func newCommandKey(person meeting.PersonID) engine.CommandKey {
 
 // setTime waits for the queued commands, and then sets the clock.
 func (h *history) setTime(at time.Time) {
-	if h.pending.Wait(); h.b.Failed() {
+	h.pending.Wait()
+	if h.b.Failed() {
 		h.b.FailNow()
 	}
 	h.room.AdvanceClock(at.Sub(h.room.Now()))
 }
 
 func (h *history) holdMeeting(n int, starts time.Time) {
-	id, body := fmt.Sprint("m", n), org.BodyID(fmt.Sprint("b", n%historyBodies))
+	id := fmt.Sprint("m", n)
+	body := org.BodyID(fmt.Sprint("b", n%historyBodies))
 	h.setTime(starts.Add(-12 * time.Hour))
 	h.send(secretary, id, meeting.Create{Description: meeting.Description{Title: fmt.Sprint("Phiên họp thường kỳ số ", n), Place: "Phòng họp số 1", Starts: starts, Body: body, HostUnit: unitID(n)}})
 	var voters, guests []meeting.PersonID
@@ -177,7 +179,8 @@ func (h *history) assignTask(source task.Source, assignee meeting.PersonID, isDo
 		commands = append(commands, task.Confirm{Ref: ref})
 	}
 	for _, c := range commands {
-		if r, err := h.registry.Tasks().Do(h.b.Context(), engine.TaskCommand{Key: newCommandKey(chair), Payload: c}); err != nil || r.Code != "" {
+		r, err := h.registry.Tasks().Do(h.b.Context(), engine.TaskCommand{Key: newCommandKey(chair), Payload: c})
+		if err != nil || r.Code != "" {
 			h.b.Fatalf("%s: %v %s %s", c.Kind(), err, r.Code, r.RefusalSubject)
 		}
 	}

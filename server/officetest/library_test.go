@@ -10,7 +10,8 @@ import (
 // speech on the deputy's private shelf. The deputy also copies the rules there.
 func fillLibrary(o *office) (check func()) {
 	o.setTime(date(time.January, 5, 9, 0))
-	rules, private := o.upload(secretary, "working rules", 12), meeting.PrivateShelfID(deputy)
+	rules := o.upload(secretary, "working rules", 12)
+	private := meeting.PrivateShelfID(deputy)
 	o.send(secretary, meeting.SharedShelfID, meeting.Create{Description: meeting.Description{Title: "Thư viện chung", Purpose: meeting.ForLibrary}},
 		meeting.AddItem{ID: "rules", Details: meeting.ItemDetails{Title: "Quy chế"}},
 		meeting.AddItem{ID: "staff", Details: meeting.ItemDetails{Title: "Cán bộ"}, Restricted: true, Audience: []meeting.PersonID{chair}},

@@ -19,9 +19,12 @@ var regularMeetings = []string{"january", "february", "march"}
 // Each meeting assigns a task; the first is done on time, the second late, and the third is still open.
 func holdRegularMeetings(o *office) (check func()) {
 	for i, starts := range []time.Time{date(time.January, 20, 8, 0), date(time.February, 24, 8, 0), date(time.March, 19, 8, 0)} {
-		id, present, reportAt := regularMeetings[i], members, starts.AddDate(0, 0, -7)
+		id := regularMeetings[i]
+		present := members
+		reportAt := starts.AddDate(0, 0, -7)
 		if i == 1 {
-			present, reportAt = []meeting.PersonID{chair, deputy, police, finance}, starts.AddDate(0, 0, -1)
+			present = []meeting.PersonID{chair, deputy, police, finance}
+			reportAt = starts.AddDate(0, 0, -1)
 		}
 		o.setTime(starts.AddDate(0, 0, -9))
 		prepareMeeting(o, id, starts)

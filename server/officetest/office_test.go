@@ -127,7 +127,8 @@ func (o *office) start() {
 	output, err := o.process.StdoutPipe()
 	o.must(err)
 	o.must(o.process.Start())
-	o.output, o.clients = bufio.NewScanner(output), map[meeting.PersonID]*harness.Client{}
+	o.output = bufio.NewScanner(output)
+	o.clients = map[meeting.PersonID]*harness.Client{}
 	o.waitUntilReady()
 }
 

@@ -133,7 +133,8 @@ func (d document) issue() document {
 // sign signs with a new certificate of the holder.
 func (d document) sign(role official.SignerRole, holder roster.SetCertificate, image []byte) {
 	d.t.Helper()
-	key, signer := signtest.New(holder.Subject, signtest.ECDSA()), cmp.Or(holder.Person, clerk)
+	key := signtest.New(holder.Subject, signtest.ECDSA())
+	signer := cmp.Or(holder.Person, clerk)
 	holder.Fingerprint = roster.FingerprintOf(key.Certificate.Raw)
 	d.call(clerk, http.MethodPut, "/v1/signing-certificates", holder, nil)
 	var progress protocol.SigningProgress

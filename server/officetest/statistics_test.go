@@ -18,14 +18,16 @@ func reportOnQuarter(o *office) (check func()) {
 		var got, forMember protocol.Statistics
 		o.call(chair, http.MethodGet, "/v1/statistics?"+quarter, nil, &got)
 		got.Total.Minutes = (got.Total.Minutes + 5) / 10 * 10 // the server's clock runs on between the commands
-		if want := (protocol.MeetingFigures{Meetings: 3, Sittings: 3, Minutes: 360, TimedMeetings: 3, Speeches: 3, MeetingsWithSpeeches: 3, Expected: 15, Attended: 14, Pages: 30, PagesNotPrinted: 140}); got.Total != want {
+		want := (protocol.MeetingFigures{Meetings: 3, Sittings: 3, Minutes: 360, TimedMeetings: 3, Speeches: 3, MeetingsWithSpeeches: 3, Expected: 15, Attended: 14, Pages: 30, PagesNotPrinted: 140})
+		if got.Total != want {
 			o.t.Errorf("totals: %+v, want %+v", got.Total, want)
 		}
 		if want := (protocol.UnitFigures{Documents: 3, LateDocuments: 1, TasksOnTime: 1, TasksLate: 1, TasksOpen: 1}); got.UnitTotal != want || got.RestrictedItems != 3 {
 			o.t.Errorf("%d restricted items and %+v, want 3 and %+v", got.RestrictedItems, got.UnitTotal, want)
 		}
 		var all protocol.Statistics // without the member who left before answering
-		if o.call(chair, http.MethodGet, "/v1/statistics?from=2027-03-22&until=2027-03-22", nil, &all); all.Opinions.Passed != 1 || len(all.People) != len(members)-1 ||
+		o.call(chair, http.MethodGet, "/v1/statistics?from=2027-03-22&until=2027-03-22", nil, &all)
+		if all.Opinions.Passed != 1 || len(all.People) != len(members)-1 ||
 			all.People[2].Opinions != (protocol.BallotCounts{Against: 1}) {
 			o.t.Errorf("written opinions: %+v", all)
 		}

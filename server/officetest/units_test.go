@@ -21,7 +21,8 @@ func setUpUnits(o *office) (check func()) {
 	const id, clerk = "april", "clerk"
 	body := org.Body{ID: committee, Name: "Ủy ban nhân dân xã", Unit: "commune", Members: []org.Membership{
 		{Person: chair, Role: org.Chairman}, {Person: guest, Period: org.Period{Until: "2026-12-31"}}}}
-	body.IssuesForOtherMeetings, body.Documents = true, map[org.DocumentKind]org.Issuing{"report": {Issuer: "commune", Symbol: "BC-UBND"}}
+	body.IssuesForOtherMeetings = true
+	body.Documents = map[org.DocumentKind]org.Issuing{"report": {Issuer: "commune", Symbol: "BC-UBND"}}
 	letterhead := org.Letterhead{Name: []string{"Ủy ban nhân dân", "xã Tân Minh"}, Place: "Tân Minh"}
 	for _, person := range members[1:] {
 		body.Members = append(body.Members, org.Membership{Person: person})
@@ -37,11 +38,13 @@ func setUpUnits(o *office) (check func()) {
 	o.send(finance, id, meeting.NameAttendees{Unit: "economy", People: []meeting.PersonID{clerk}})
 	o.call(finance, http.MethodPut, "/v1/people/"+clerk+"/lock", protocol.AccountLock{On: true}, nil)
 	return func() {
-		if s := o.state(chair, id); len(s.People) != len(members)+2 || !s.People[chair].Chairman || s.People[clerk].Position != "Chuyên viên" {
+		s := o.state(chair, id)
+		if len(s.People) != len(members)+2 || !s.People[chair].Chairman || s.People[clerk].Position != "Chuyên viên" {
 			o.t.Errorf("participants: %+v", s.People)
 		}
 		var list protocol.UnitMeetings
-		if o.call(finance, http.MethodGet, "/v1/units/economy/meetings?role=attends&from=2027-04-20&to=2027-04-20", nil, &list); len(list.Meetings) != 1 {
+		o.call(finance, http.MethodGet, "/v1/units/economy/meetings?role=attends&from=2027-04-20&to=2027-04-20", nil, &list)
+		if len(list.Meetings) != 1 {
 			o.t.Errorf("the department's meetings: %+v", list)
 		}
 		if err := harness.NewClient(o.address).SignIn(o.t.Context(), harness.Person{ID: clerk, PIN: servertest.PIN}); err == nil {

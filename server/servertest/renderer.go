@@ -132,7 +132,8 @@ func (Renderer) Inspect(_ context.Context, file string) (document.Info, error) {
 		return document.Info{}, err
 	}
 	info := document.Info{Title: title, MissingGlyphs: strings.HasPrefix(title, TitlePrefixMissingGlyphs), Outline: []document.OutlineEntry{{Title: title, Page: 1}}}
-	info.Comments, info.CommentCount = []document.Comment{{Page: 1, Text: title}}, 1
+	info.Comments = []document.Comment{{Page: 1, Text: title}}
+	info.CommentCount = 1
 	if strings.Contains(title, TitleSigned) {
 		info.Signatures = []document.Signature{{State: document.SignatureIntact, SignerName: SignerName}}
 		if _, certificate, ok := strings.Cut(title, certificateMarker); ok {

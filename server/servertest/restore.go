@@ -38,7 +38,8 @@ func (r *Room) restore(ctx context.Context, file, dir string) error {
 func (r *Room) RestoreBackup(file string) {
 	r.t.Helper()
 	r.Stop()
-	ctx, dir := context.Background(), filepath.Join(r.t.TempDir(), "data")
+	ctx := context.Background()
+	dir := filepath.Join(r.t.TempDir(), "data")
 	if err := r.restore(ctx, file, dir); err != nil {
 		r.t.Fatal(err)
 	}
@@ -58,8 +59,16 @@ func (r *Room) RestoreBackup(file string) {
 		r.t.Fatal(err)
 	}
 	p := &r.deps
-	p.EventLog, p.Accounts, p.AuditStore, p.Documents, p.Notes, p.Ballots, p.Blobs, p.KV = db.Log(), db.Accounts(), db.AuditLog(), db.Documents(), db.Notes(), ballotStore, blobs, db.KVStore()
+	p.EventLog = db.Log()
+	p.Accounts = db.Accounts()
+	p.AuditStore = db.AuditLog()
+	p.Documents = db.Documents()
+	p.Notes = db.Notes()
+	p.Ballots = ballotStore
+	p.Blobs = blobs
+	p.KV = db.KVStore()
 	p.Mail = db.MailQueue()
-	r.dir, p.ImageCacheDir = dir, filepath.Join(dir, "pages")
+	r.dir = dir
+	p.ImageCacheDir = filepath.Join(dir, "pages")
 	r.Start()
 }

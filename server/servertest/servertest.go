@@ -114,7 +114,8 @@ var Office = official.Office{Level: official.City, Place: "Hải Lam", Chairman:
 func (r *Room) AddOffice() {
 	r.t.Helper()
 	room := r.services.Registry.Roster()
-	if err := room.Do(context.Background(), roster.Actor{IsOwner: true}, roster.ChangeOrg{Change: Office.Propose(room.State().Org)}); err != nil {
+	err := room.Do(context.Background(), roster.Actor{IsOwner: true}, roster.ChangeOrg{Change: Office.Propose(room.State().Org)})
+	if err != nil {
 		r.t.Fatal(err)
 	}
 }
@@ -143,7 +144,8 @@ func OpenSQLite(t testing.TB, dir string, now time.Time) *Room {
 	t.Helper()
 	db := sqlitetest.Open(t, dir)
 	r := newRoom(t, dir, now, sqliteStores(db))
-	r.Query, r.settings = db.Query(context.Background()), db
+	r.Query = db.Query(context.Background())
+	r.settings = db
 	return r
 }
 
@@ -151,7 +153,9 @@ func OpenSQLite(t testing.TB, dir string, now time.Time) *Room {
 func OpenWithTools(t testing.TB, dir string, now time.Time, pool *pdf.Pool, converter document.Converter, seed func(*app.Services)) *Room {
 	t.Helper()
 	deps := sqliteStores(sqlitetest.Open(t, dir))
-	deps.Renderer, deps.Converter, deps.Recognizer = pool, converter, recognizer{RecognizedText}
+	deps.Renderer = pool
+	deps.Converter = converter
+	deps.Recognizer = recognizer{RecognizedText}
 	r := startRoom(t, dir, now, deps)
 	if !r.services.HasRoom() {
 		seed(r.services)
@@ -183,8 +187,11 @@ func startRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *
 			t.Error(err)
 		}
 	})
-	deps.Ballots, deps.Blobs, deps.ImageCacheDir = ballotStore, blobs, filepath.Join(dir, "pages")
-	deps.HashParams, deps.Logger = account.HashParams{MemoryKiB: 64, Iterations: 1}, slog.New(slog.DiscardHandler)
+	deps.Ballots = ballotStore
+	deps.Blobs = blobs
+	deps.ImageCacheDir = filepath.Join(dir, "pages")
+	deps.HashParams = account.HashParams{MemoryKiB: 64, Iterations: 1}
+	deps.Logger = slog.New(slog.DiscardHandler)
 	r := &Room{ID: "test-room", t: t, dir: dir, address: "127.0.0.1:0", deps: deps}
 	r.deps.ClockSource = r.clockSource()
 	r.deps.CheckNetwork = func(context.Context) []string { problems, _ := r.NetworkProblems.Load().([]string); return problems }
@@ -300,7 +307,8 @@ func (r *Room) newMailQueue() *mailqueue.Service {
 	mailQueue := mailqueue.New(mailqueue.Config{Store: r.services.Mail, KV: r.services.KV, From: mail.Address{Name: "Văn phòng"}, Now: r.services.Clock.Now, IsClockInDoubt: r.services.Clock.IsInDoubt,
 		Hold: r.services.Restore, Log: r.deps.Logger})
 	if !r.WithoutMail {
-		mailQueue.Fixed, mailQueue.From.Address = &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: r.SMTPServer.Dial}, "vanphong@hailam.gov.vn"
+		mailQueue.Fixed = &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: r.SMTPServer.Dial}
+		mailQueue.From.Address = "vanphong@hailam.gov.vn"
 	}
 	if err := mailQueue.LoadSettings(context.Background()); err != nil {
 		r.t.Fatal(err)

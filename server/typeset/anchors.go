@@ -92,7 +92,8 @@ func (d *Doc) drawLetterheadLine(x, y, width float64, text, style string, leaveB
 		x += d.DrawTextAt(x, y, text[from:m[3]]+" ", style, letterheadFontSize)
 		blankWidth := measure(strings.Repeat("0", blank.digits))
 		*blank.anchor = d.anchorAt(x, y, blankWidth, LineHeight(letterheadFontSize))
-		x, from = x+blankWidth, m[1]
+		x = x + blankWidth
+		from = m[1]
 	}
 	if from < len(text) {
 		d.DrawTextAt(x, y, text[from:], style, letterheadFontSize)

@@ -144,7 +144,8 @@ func (d *Doc) drawCheckbox(text string, ticked bool) {
 	const side = checkboxSide
 	size := d.opt.BodySize
 	d.EnsureSpace(LineHeight(size))
-	x, y := d.LeftMargin()+bodyIndent, d.y+(LineHeight(size)-side)/2
+	x := d.LeftMargin() + bodyIndent
+	y := d.y + (LineHeight(size)-side)/2
 	d.pdf.SetDrawColor(0, 0, 0)
 	d.pdf.SetLineWidth(0.35)
 	d.pdf.Rect(x, y, side, side, "D")
@@ -217,7 +218,8 @@ func (d *Doc) breakSubject(text string) []string {
 	wrap := func(s string) [][]word {
 		return d.breakLines(d.parseWords(s, style.Style, style.Size), style, d.ContentWidth())
 	}
-	lines, words := wrap(text), strings.Split(text, " ")
+	lines := wrap(text)
+	words := strings.Split(text, " ")
 	if len(lines) < 2 || len(lines[len(lines)-1]) > shortLine || len(words) <= movedWords {
 		return []string{text}
 	}
@@ -280,7 +282,8 @@ func (d *Doc) DrawSignatureBlock(s Signature) {
 	lh := LineHeight(letterheadFontSize)
 	half := d.ContentWidth() * 0.48
 	d.startSignature(3, max(float64(len(s.Lines)+1)*lh+signatureSpace, d.recipientsHeight(s.Recipients, half)))
-	y, page := d.y, d.pdf.PageNo()
+	y := d.y
+	page := d.pdf.PageNo()
 	for _, line := range s.Lines {
 		d.DrawTextInBox(d.LeftMargin()+half, y, d.ContentWidth()-half, line, "B", letterheadFontSize, "C")
 		y += lh
@@ -308,7 +311,8 @@ func recipientEntry(list []string, i int) string {
 
 // recipientsHeight returns the height that drawRecipients needs, including wrapped lines.
 func (d *Doc) recipientsHeight(list []string, width float64) float64 {
-	p, height := recipientStyle, LineHeight(recipientsHeadingSize)
+	p := recipientStyle
+	height := LineHeight(recipientsHeadingSize)
 	for i := range list {
 		lines := d.breakLines(d.parseWords(recipientEntry(list, i), p.Style, p.Size), p, width)
 		height += float64(len(lines))*d.lineSpacing(p.Size) + p.After

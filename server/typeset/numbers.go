@@ -10,7 +10,8 @@ import (
 func Number(v int64) string {
 	sign := ""
 	if v < 0 {
-		sign, v = "-", -v
+		sign = "-"
+		v = -v
 	}
 	digits := strconv.FormatInt(v, 10)
 	var b strings.Builder

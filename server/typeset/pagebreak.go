@@ -45,7 +45,8 @@ func (d *Doc) drawDeferredContent() {
 // KeepWithNext keeps the paragraph just written, or the end of a long one, on the same page as what follows.
 func (d *Doc) KeepWithNext() {
 	if d.deferredBlock.draw != nil {
-		d.pendingHeadings, d.deferredBlock = append(d.pendingHeadings, d.deferredBlock), measuredBlock{}
+		d.pendingHeadings = append(d.pendingHeadings, d.deferredBlock)
+		d.deferredBlock = measuredBlock{}
 	}
 }
 
@@ -53,7 +54,8 @@ func (d *Doc) KeepWithNext() {
 // It then draws the deferred headings.
 func (d *Doc) EnsureSpace(height float64) {
 	d.drawDeferredBlock()
-	waiting, total := d.pendingHeadings, height
+	waiting := d.pendingHeadings
+	total := height
 	d.pendingHeadings = nil
 	for _, h := range waiting {
 		total += h.height

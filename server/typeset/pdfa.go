@@ -46,7 +46,8 @@ func fixTrailer(file []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	sum, rest := sha256.Sum256(file), string(file[start+at[1]:])
+	sum := sha256.Sum256(file)
+	rest := string(file[start+at[1]:])
 	return fmt.Appendf(file[:start+at[0]], "/Info %d 0 R\n/ID [<%x> <%[2]x>]\n%s", profile-1, sum[:16], rest), nil
 }
 
@@ -80,7 +81,8 @@ func XMPMetadata(opt Options) []byte {
 // D50.
 func SRGBProfile() []byte {
 	const headerSize, tagEntrySize = 128, 12
-	white, curve := iccXYZ(0.9642, 1, 0.82491), srgbCurve()
+	white := iccXYZ(0.9642, 1, 0.82491)
+	curve := srgbCurve()
 	tags := []struct{ name, data string }{
 		{"desc", "desc" + encodeBigEndianUint32s(0, 5) + "sRGB\x00" + strings.Repeat("\x00", 78)}, // empty Unicode and Macintosh names
 		{"cprt", "text" + encodeBigEndianUint32s(0) + "No copyright\x00"},
@@ -88,7 +90,9 @@ func SRGBProfile() []byte {
 		{"rXYZ", iccXYZ(0.43607, 0.22249, 0.01392)}, {"gXYZ", iccXYZ(0.38515, 0.71687, 0.09708)}, {"bXYZ", iccXYZ(0.14307, 0.06061, 0.71410)},
 		{"rTRC", curve}, {"gTRC", curve}, {"bTRC", curve},
 	}
-	table, data, start := encodeBigEndianUint32s(len(tags)), "", headerSize+4+tagEntrySize*len(tags)
+	table := encodeBigEndianUint32s(len(tags))
+	data := ""
+	start := headerSize + 4 + tagEntrySize*len(tags)
 	for _, tag := range tags {
 		table += tag.name + encodeBigEndianUint32s(start+len(data), len(tag.data))
 		data += tag.data + strings.Repeat("\x00", -len(tag.data)&3) // tags start at multiples of 4

@@ -58,8 +58,10 @@ func TestOutputIsPDFA2b(t *testing.T) {
 	if _, err := exec.LookPath("verapdf"); err != nil { // not prereq.RequirePrograms, because Debian has no package
 		t.Skip("verapdf is not installed; .ci/run all installs it if micromamba is present")
 	}
-	serif, sans := filepath.Join(t.TempDir(), "serif.pdf"), filepath.Join(t.TempDir(), "sans.pdf")
-	if err := errors.Join(os.WriteFile(serif, pdfWithEveryFeature(t, fullMetadata), 0o600), os.WriteFile(sans, pdfWithEveryFeature(t, Options{Sans: true}), 0o600)); err != nil {
+	serif := filepath.Join(t.TempDir(), "serif.pdf")
+	sans := filepath.Join(t.TempDir(), "sans.pdf")
+	err := errors.Join(os.WriteFile(serif, pdfWithEveryFeature(t, fullMetadata), 0o600), os.WriteFile(sans, pdfWithEveryFeature(t, Options{Sans: true}), 0o600))
+	if err != nil {
 		t.Fatal(err)
 	}
 	out, err := exec.CommandContext(t.Context(), "verapdf", "--flavour", "2b", "--format", "text", "--verbose", serif, sans).CombinedOutput()

@@ -17,7 +17,8 @@ func TestRecipientsStayOnThePageOfTheSignature(t *testing.T) {
 			d := New(Options{})
 			d.AddVerticalSpace(used)
 			d.Text("Hết./.")
-			if draw(d); d.Anchors().Chair.Page != d.Pages() || d.SignatureMoved() != (d.Pages() == 2) {
+			draw(d)
+			if d.Anchors().Chair.Page != d.Pages() || d.SignatureMoved() != (d.Pages() == 2) {
 				t.Errorf("%s after %.0f mm: signed on page %d of %d, moved: %t", name, used, d.Anchors().Chair.Page, d.Pages(), d.SignatureMoved())
 			}
 		}

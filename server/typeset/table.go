@@ -149,7 +149,8 @@ func (s *tableWriter) layOutRow(r Row) (cells [][][]word, height float64) {
 		s.d.fail("a row has %d cells, the table %d columns", len(r.Cells), len(s.widths))
 		return nil, 0
 	}
-	cells, height = make([][][]word, len(s.widths)), s.t.MinRowHeight
+	cells = make([][][]word, len(s.widths))
+	height = s.t.MinRowHeight
 	for i, text := range r.Cells {
 		cells[i] = s.wrap(text, r.Style, s.widths[i])
 		height = max(height, float64(len(cells[i]))*s.d.lineSpacing(s.t.Size)+2*cellPad)
@@ -189,7 +190,8 @@ func (s *tableWriter) splitRow(cells [][][]word) {
 	lh := s.d.lineSpacing(s.t.Size)
 	for left := true; left; {
 		s.ensureSpace(3*lh + 2*cellPad)
-		available, most := max(1, int((s.d.RemainingHeight()-2*cellPad)/lh)), 0
+		available := max(1, int((s.d.RemainingHeight()-2*cellPad)/lh))
+		most := 0
 		part := make([][][]word, len(cells))
 		left = false
 		for i, lines := range cells {

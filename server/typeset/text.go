@@ -144,7 +144,8 @@ func (d *Doc) drawLines(lines [][]word, from, to int, p ParagraphStyle) {
 	for i := from; i < to; i++ {
 		indent, needed := p.Hang, lh
 		if i == 0 {
-			indent, needed = p.Hang+p.Indent, lh*float64(min(2, len(lines)))
+			indent = p.Hang + p.Indent
+			needed = lh * float64(min(2, len(lines)))
 		}
 		d.EnsureSpace(needed)
 		d.drawLine(lines[i], d.LeftMargin()+indent, d.ContentWidth()-indent, p, i == len(lines)-1)
@@ -175,14 +176,16 @@ func (d *Doc) paragraphHeight(text string, p ParagraphStyle) float64 {
 // parseWords splits text with markup into styled words.
 func (d *Doc) parseWords(text, style string, size float64) []word {
 	var out []word
-	bold, italic := strings.Contains(style, "B"), strings.Contains(style, "I")
+	bold := strings.Contains(style, "B")
+	italic := strings.Contains(style, "I")
 	glue := false
 	for len(text) > 0 {
 		next := len(text)
 		mark := ""
 		for _, m := range []string{"**", "__"} {
 			if i := strings.Index(text, m); i >= 0 && i < next {
-				next, mark = i, m
+				next = i
+				mark = m
 			}
 		}
 		part := text[:next]
@@ -228,13 +231,18 @@ func (d *Doc) breakLines(words []word, p ParagraphStyle, width float64) [][]word
 		}
 		if len(line) > 0 && used+gap+w.width > available && !w.noSpaceBefore {
 			lines = append(lines, line)
-			line, used, gap, available = nil, 0, 0, width-p.Hang
+			line = nil
+			used = 0
+			gap = 0
+			available = width - p.Hang
 		}
 		for w.width > available+0.01 && utf8.RuneCountInString(w.text) > 1 {
 			var head word
 			head, w = d.splitWord(w, p.Size, available-used)
 			lines = append(lines, append(line, head))
-			line, used, available = nil, 0, width-p.Hang
+			line = nil
+			used = 0
+			available = width - p.Hang
 		}
 		line = append(line, w)
 		used += gap + w.width
@@ -265,7 +273,8 @@ func (d *Doc) splitWord(w word, size, width float64) (head, tail word) {
 		if end > 0 && d.TextWidth(w.text[:i], w.style, size) > width {
 			break
 		}
-		if end = i; i > 1 && (w.text[i-1] == '/' || w.text[i-1] == '-') && !strings.HasSuffix(strings.TrimRight(w.text[:i], "/"), ":") {
+		end = i
+		if i > 1 && (w.text[i-1] == '/' || w.text[i-1] == '-') && !strings.HasSuffix(strings.TrimRight(w.text[:i], "/"), ":") {
 			preferredEnd = i
 		}
 	}
@@ -276,7 +285,8 @@ func (d *Doc) splitWord(w word, size, width float64) (head, tail word) {
 
 // drawLine draws one line at d.y.
 func (d *Doc) drawLine(line []word, x, width float64, p ParagraphStyle, last bool) {
-	natural, gaps := 0.0, 0
+	natural := 0.0
+	gaps := 0
 	for i, w := range line {
 		natural += w.width
 		if i > 0 && !w.noSpaceBefore {

@@ -103,7 +103,8 @@ func TestHeadingStaysWithNextBlock(t *testing.T) {
 			d.NewPage()
 			d.y = y
 			d.Section("II. KẾT QUẢ, "+long[:len(long)/6], -1)
-			stands, draw := 0, d.pendingHeadings[0].draw
+			stands := 0
+			draw := d.pendingHeadings[0].draw
 			d.pendingHeadings[0].draw = func() {
 				draw()
 				stands = d.pdf.PageNo()

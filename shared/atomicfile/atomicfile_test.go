@@ -16,7 +16,8 @@ func TestFailedWriteLeavesOnlyTheOldFile(t *testing.T) {
 			return errors.Join(err, result)
 		})
 	}
-	if err := errors.Join(write("a", "old", nil), write("a", "new", nil), os.Mkdir(filepath.Join(dir, "folder"), 0o700), SyncDir(dir)); err != nil {
+	err := errors.Join(write("a", "old", nil), write("a", "new", nil), os.Mkdir(filepath.Join(dir, "folder"), 0o700), SyncDir(dir))
+	if err != nil {
 		t.Fatal(err)
 	}
 	if err := write("a", "half", io.ErrShortWrite); !errors.Is(err, io.ErrShortWrite) || write("folder", "text", nil) == nil {

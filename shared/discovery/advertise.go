@@ -88,7 +88,9 @@ func (a *announcer) startAnnouncing(ifaces []net.Interface, ifacesKey string) bo
 		}
 		return false
 	}
-	a.server, a.lastInterfacesSummary, a.lastError = server, ifacesKey, ""
+	a.server = server
+	a.lastInterfacesSummary = ifacesKey
+	a.lastError = ""
 	a.responder = startResponder(a.service, a.service.instanceName(a.hasNameConflict), ifaces)
 	return true
 }

@@ -189,7 +189,8 @@ func (b *Browser) run(ctx context.Context, probes *sync.WaitGroup) {
 	for demandAt := time.Now(); b.opts.IdleAfter == 0 || time.Since(demandAt) < b.opts.IdleAfter; {
 		now := time.Now()
 		if interfacesAt.IsZero() || now.Sub(interfacesAt) >= b.opts.ProbeInterval {
-			b.table.localNetwork, interfacesAt = b.localNetwork(), now
+			b.table.localNetwork = b.localNetwork()
+			interfacesAt = now
 		}
 		var changed bool
 		select {

@@ -225,7 +225,8 @@ func TestRoomAddressChangeIsDetected(t *testing.T) {
 
 func TestSpoofedIDGetsSeparateEntry(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		real, fake := newAnnouncement("a", "A", "192.168.1.10"), newAnnouncement("a", "A", "192.168.1.66")
+		real := newAnnouncement("a", "A", "192.168.1.10")
+		fake := newAnnouncement("a", "A", "192.168.1.66")
 		fake.Fingerprint[0] ^= 1
 		w := &fakeNetwork{rooms: map[string]announcement{"real": real, "fake": fake}, reachableHosts: map[string]bool{"192.168.1.10": true}}
 		b := w.browse(t)
@@ -302,13 +303,15 @@ func TestIdleBrowserStopsUntilItIsAskedAgain(t *testing.T) {
 		for range 2 {
 			waitForRooms(t, b, 2*time.Second, "A answers", isListed)
 			for range 10 {
-				if time.Sleep(20 * time.Second); !isListed(b.Rooms()) || locks.Load() != 1 {
+				time.Sleep(20 * time.Second)
+				if !isListed(b.Rooms()) || locks.Load() != 1 {
 					t.Fatal("the search stopped or holds no multicast lock although the list is in use")
 				}
 			}
 			time.Sleep(time.Minute)
 			before := probes.Load()
-			if time.Sleep(time.Hour); probes.Load() != before || locks.Load() != 0 {
+			time.Sleep(time.Hour)
+			if probes.Load() != before || locks.Load() != 0 {
 				t.Fatalf("%d probes and %d multicast locks while idle", probes.Load()-before, locks.Load())
 			}
 		}

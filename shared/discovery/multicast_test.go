@@ -107,7 +107,10 @@ func createNamespaces(t *testing.T) (a, b string) {
 		}
 		return err
 	}
-	t.Cleanup(func() { _, _ = run("netns", "del", a), run("netns", "del", b) })
+	t.Cleanup(func() {
+		_ = run("netns", "del", a)
+		_ = run("netns", "del", b)
+	})
 	for _, args := range [][]string{
 		{"netns", "add", a}, {"netns", "add", b},
 		{"link", "add", "ph0", "netns", a, "type", "veth", "peer", "name", "ph0", "netns", b},

@@ -65,7 +65,8 @@ func normalizeInput(s string) string {
 func stripScheme(s string) (string, error) {
 	scheme, rest, ok := strings.Cut(s, "://")
 	if ok && !strings.ContainsAny(scheme, "/?#") {
-		if scheme = strings.ToLower(scheme); scheme != "https" && scheme != "http" {
+		scheme = strings.ToLower(scheme)
+		if scheme != "https" && scheme != "http" {
 			return "", addressError(BadScheme, scheme)
 		}
 		return strings.TrimLeft(rest, "/"), nil
@@ -82,14 +83,17 @@ func stripScheme(s string) (string, error) {
 func parseHostPort(s string) (Address, error) {
 	s = strings.NewReplacer(",", ".", ";", ":").Replace(s)
 	s = strings.TrimRight(s, ".")
-	host, port, hasPort := s, "", false
+	host := s
+	port := ""
+	hasPort := false
 	switch colons := strings.Count(s, ":"); {
 	case strings.HasPrefix(s, "["):
 		end := strings.IndexByte(s, ']')
 		if end < 0 || (end+1 < len(s) && s[end+1] != ':') {
 			return Address{}, addressError(BadHost, s)
 		}
-		host, hasPort = s[1:end], end+1 < len(s)
+		host = s[1:end]
+		hasPort = end+1 < len(s)
 		if hasPort {
 			port = s[end+2:]
 		}
@@ -129,7 +133,8 @@ func parseHost(s string) (string, error) {
 		}
 		return ip.String(), nil
 	}
-	if s = strings.ToLower(s); !isValidHostName(s) {
+	s = strings.ToLower(s)
+	if !isValidHostName(s) {
 		return "", addressError(BadHost, s)
 	}
 	return s, nil
@@ -210,7 +215,8 @@ func (a *Address) parsePathAndQuery(s string) error {
 		}
 	}
 	if id := q["id"]; len(id) > 0 {
-		if a.Room = id[0]; len(id) > 1 || !text.ValidID(a.Room) {
+		a.Room = id[0]
+		if len(id) > 1 || !text.ValidID(a.Room) {
 			return addressError(BadRoomID, id[0])
 		}
 	}

@@ -36,7 +36,8 @@ func parseDarkQRModules(t *testing.T, drawing string, style QRStyle) [][]bool {
 				t.Fatalf("character %q", r)
 			}
 			inked := style != OnDark
-			top, bottom = append(top, halves[0] == inked), append(bottom, halves[1] == inked)
+			top = append(top, halves[0] == inked)
+			bottom = append(bottom, halves[1] == inked)
 		}
 		rows = append(rows, top, bottom)
 	}

@@ -73,7 +73,9 @@ func parseResponse(m *dns.Msg) (announcement, bool) {
 	records := slices.Concat(m.Answer, m.Extra)
 	for _, record := range records {
 		if srv, ok := record.(*dns.SRV); ok && strings.HasSuffix(srv.Hdr.Name, "."+serviceDomainName) && srv.Hdr.Ttl > 0 {
-			name, entry.HostName, entry.Port = srv.Hdr.Name, srv.Target, int(srv.Port)
+			name = srv.Hdr.Name
+			entry.HostName = srv.Target
+			entry.Port = int(srv.Port)
 		}
 	}
 	if !m.Response || name == "" {

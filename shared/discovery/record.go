@@ -138,7 +138,9 @@ func parseService(instance string, txt []string, port int) (s Service, ok bool) 
 	if s.Fingerprint, err = keypin.Parse(fields["fp"]); err != nil || port < 1 || port > 65535 {
 		return s, false
 	}
-	s.ID, s.Path, s.Port = fields["id"], fields["path"], uint16(port)
+	s.ID = fields["id"]
+	s.Path = fields["path"]
+	s.Port = uint16(port)
 	s.Name = fields["name"]
 	if s.Name == "" {
 		s.Name = unescapeDNSName(instance)

@@ -104,11 +104,15 @@ func (r *responder) respond(query *dns.Msg, oneShot bool, l link) (response *dns
 	if query.Response || query.Opcode != dns.OpcodeQuery {
 		return nil, false
 	}
-	ttl, class := uint32(recordTTLSeconds), uint16(dns.ClassINET|cacheFlushBit)
+	ttl := uint32(recordTTLSeconds)
+	class := uint16(dns.ClassINET | cacheFlushBit)
 	response = &dns.Msg{MsgHdr: dns.MsgHdr{Response: true, Authoritative: true}, Compress: true}
 	if oneShot {
-		ttl, class = oneShotTTLSeconds, dns.ClassINET
-		response.Id, response.Question, response.RecursionDesired = query.Id, query.Question, query.RecursionDesired
+		ttl = oneShotTTLSeconds
+		class = dns.ClassINET
+		response.Id = query.Id
+		response.Question = query.Question
+		response.RecursionDesired = query.RecursionDesired
 	}
 	header := func(name string, recordType uint16) dns.RR_Header {
 		return dns.RR_Header{Name: name, Rrtype: recordType, Class: class, Ttl: ttl}
@@ -147,9 +151,11 @@ func (r *responder) hostRecords(l link, header recordHeaderFunc) []dns.RR {
 	var types []uint16
 	for _, p := range l.prefixes {
 		if ip := p.Addr(); ip.Is4() {
-			records, types = append(records, &dns.A{Hdr: header(host, dns.TypeA), A: ip.AsSlice()}), append(types, dns.TypeA)
+			records = append(records, &dns.A{Hdr: header(host, dns.TypeA), A: ip.AsSlice()})
+			types = append(types, dns.TypeA)
 		} else {
-			records, types = append(records, &dns.AAAA{Hdr: header(host, dns.TypeAAAA), AAAA: ip.AsSlice()}), append(types, dns.TypeAAAA)
+			records = append(records, &dns.AAAA{Hdr: header(host, dns.TypeAAAA), AAAA: ip.AsSlice()})
+			types = append(types, dns.TypeAAAA)
 		}
 	}
 	slices.Sort(types)

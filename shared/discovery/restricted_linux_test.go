@@ -33,7 +33,8 @@ func init() { //nolint:gochecknoinits // TestMain is shared with other systems
 		{Code: unix.BPF_RET, K: unix.SECCOMP_RET_ALLOW},
 	}
 	program := unix.SockFprog{Len: uint16(len(filter)), Filter: &filter[0]}
-	if _, _, errno := unix.Syscall(unix.SYS_SECCOMP, unix.SECCOMP_SET_MODE_FILTER, unix.SECCOMP_FILTER_FLAG_TSYNC, uintptr(unsafe.Pointer(&program))); errno != 0 {
+	_, _, errno := unix.Syscall(unix.SYS_SECCOMP, unix.SECCOMP_SET_MODE_FILTER, unix.SECCOMP_FILTER_FLAG_TSYNC, uintptr(unsafe.Pointer(&program)))
+	if errno != 0 {
 		panic(errno)
 	}
 	if _, err := net.Interfaces(); err == nil {
@@ -72,7 +73,8 @@ func TestRestrictedTabletFindsRooms(t *testing.T) { // [D6]
 		add rule inet tablet input meta l4proto udp meta pkttype multicast drop`); err != nil {
 		t.Fatal(err, out)
 	}
-	first, second := startInNamespace(t, a, "room", "room-1", nil), startInNamespace(t, a, "room", "room-2", nil)
+	first := startInNamespace(t, a, "room", "room-1", nil)
+	second := startInNamespace(t, a, "room", "room-2", nil)
 	lines := make(chan []Room, 100)
 	device := startInNamespace(t, b, "device", restrictedDeviceID, lines)
 	waitForRoomList(t, lines, time.Minute, "both rooms are found", func(r []Room) bool {

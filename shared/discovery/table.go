@@ -63,7 +63,8 @@ func (t *roomTable) recordAnnouncement(a announcement, now time.Time) bool {
 		t.rooms[k] = e
 	}
 	changed := !known || e.service != a.Service
-	e.service, e.lastSeen = a.Service, now
+	e.service = a.Service
+	e.lastSeen = now
 	for _, ap := range candidates {
 		o, ok := e.addrs[ap]
 		if !ok {
@@ -87,8 +88,12 @@ func (t *roomTable) recordProbe(k roomKey, addr netip.AddrPort, reachable bool, 
 		return false
 	}
 	o := e.addrs[addr]
-	before, chosen := e.status(), e.chosenAddr
-	o.isProbing, o.wasProbed, o.reachable, o.nextProbeAt = false, true, reachable, nextProbeAt
+	before := e.status()
+	chosen := e.chosenAddr
+	o.isProbing = false
+	o.wasProbed = true
+	o.reachable = reachable
+	o.nextProbeAt = nextProbeAt
 	if reachable {
 		o.lastSeen, e.lastSeen = now, now
 	}

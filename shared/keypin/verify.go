@@ -75,7 +75,8 @@ func VerifyChain(want Fingerprint, chain []*x509.Certificate) error {
 		if want.IsZero() || !FingerprintOf(ca).Equal(want) || !IsRoomCA(ca) {
 			continue
 		}
-		if broken = verifyIssuedBy(ca, chain[0]); broken == nil {
+		broken = verifyIssuedBy(ca, chain[0])
+		if broken == nil {
 			return nil
 		}
 	}

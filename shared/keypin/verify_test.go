@@ -109,13 +109,15 @@ func handshake(t *testing.T, verify func(tls.ConnectionState) error, key *ecdsa.
 }
 
 func TestHandshake(t *testing.T) {
-	room, other := newAuthority(t, RoomCAOrganizationalUnit), newAuthority(t, RoomCAOrganizationalUnit)
+	room := newAuthority(t, RoomCAOrganizationalUnit)
+	other := newAuthority(t, RoomCAOrganizationalUnit)
 	public := newAuthority(t, "some public authority")
 	key, otherKey := newKey(t), newKey(t)
 	leaf := room.issueLeaf(t, key, nil)
 	years := func(n int) func(*x509.Certificate) {
 		return func(c *x509.Certificate) {
-			c.NotBefore, c.NotAfter = time.Now().AddDate(n, 0, 0), time.Now().AddDate(n+1, 0, 0)
+			c.NotBefore = time.Now().AddDate(n, 0, 0)
+			c.NotAfter = time.Now().AddDate(n+1, 0, 0)
 		}
 	}
 	tests := []struct {
@@ -161,7 +163,8 @@ func TestHandshake(t *testing.T) {
 }
 
 func TestKeyChangedErrorHasBothFingerprints(t *testing.T) {
-	room, other := newAuthority(t, RoomCAOrganizationalUnit), newAuthority(t, RoomCAOrganizationalUnit)
+	room := newAuthority(t, RoomCAOrganizationalUnit)
+	other := newAuthority(t, RoomCAOrganizationalUnit)
 	key := newKey(t)
 	err := handshake(t, verifierOf(FingerprintOf(room.cert)), key, other.issueLeaf(t, key, nil), other.cert)
 	var changed *KeyChangedError
@@ -171,7 +174,8 @@ func TestKeyChangedErrorHasBothFingerprints(t *testing.T) {
 }
 
 func TestPinTrustsOnFirstUse(t *testing.T) {
-	room, other := newAuthority(t, RoomCAOrganizationalUnit), newAuthority(t, RoomCAOrganizationalUnit)
+	room := newAuthority(t, RoomCAOrganizationalUnit)
+	other := newAuthority(t, RoomCAOrganizationalUnit)
 	key := newKey(t)
 	p := New(Fingerprint{})
 	if err := handshake(t, p.VerifyConnection, key, room.issueLeaf(t, key, nil), room.cert); err != nil {
@@ -192,9 +196,12 @@ func TestPinTrustsOnFirstUse(t *testing.T) {
 // A Pin caches only the certificate chain that it accepted. The cache never causes a different or rejected chain to be
 // accepted.
 func TestPinCachesOnlyAcceptedChain(t *testing.T) {
-	room, other := newAuthority(t, RoomCAOrganizationalUnit), newAuthority(t, RoomCAOrganizationalUnit)
-	key, p := newKey(t), New(FingerprintOf(room.cert))
-	ours, theirs := room.issueLeaf(t, key, nil), other.issueLeaf(t, key, nil)
+	room := newAuthority(t, RoomCAOrganizationalUnit)
+	other := newAuthority(t, RoomCAOrganizationalUnit)
+	key := newKey(t)
+	p := New(FingerprintOf(room.cert))
+	ours := room.issueLeaf(t, key, nil)
+	theirs := other.issueLeaf(t, key, nil)
 	for i, c := range []struct {
 		chain  []*x509.Certificate
 		passes bool

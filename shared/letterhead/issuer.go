@@ -39,13 +39,15 @@ func ReadOrigin(page protocol.PageText) (out Origin) {
 				out.Date = day.Format(time.DateOnly)
 			}
 		}
-		if words := slices.DeleteFunc(slices.Clone(r.columns()[0].words), func(w protocol.TextWord) bool { return w.Box[0] >= right-1 }); len(words) > 0 {
+		words := slices.DeleteFunc(slices.Clone(r.columns()[0].words), func(w protocol.TextWord) bool { return w.Box[0] >= right-1 })
+		if len(words) > 0 {
 			// r.bold also depends on the right column, where a Party document has its date.
 			isBold := slices.ContainsFunc(page.Lines, func(l protocol.TextLine) bool { return l.Bold && len(l.Words) > 0 && l.Words[0].Box == words[0].Box })
 			left = append(left, row{words, isBold})
 		}
 	}
-	out.Number, out.Issuer = Read(page).Number, issuerOf(left)
+	out.Number = Read(page).Number
+	out.Issuer = issuerOf(left)
 	return out
 }
 
@@ -53,7 +55,8 @@ func ReadOrigin(page protocol.PageText) (out Origin) {
 func findMotto(rows []row) (index int, left float64) {
 	for index, r := range rows {
 		for i, w := range r.words {
-			if rest := text.FoldedForm(row{words: r.words[i:]}.text()); strings.HasPrefix(rest, "cong hoa xa hoi") || strings.HasPrefix(rest, "dang cong san") {
+			rest := text.FoldedForm(row{words: r.words[i:]}.text())
+			if strings.HasPrefix(rest, "cong hoa xa hoi") || strings.HasPrefix(rest, "dang cong san") {
 				return index, w.Box[0]
 			}
 		}

@@ -92,7 +92,8 @@ func Read(page protocol.PageText) (out Letterhead) {
 			break
 		}
 		if letterSubjectPattern().MatchString(line) && hasMotto(rows[:i]) {
-			out.Kind, out.Subject = letter, letterSubject(rows[i:])
+			out.Kind = letter
+			out.Subject = letterSubject(rows[i:])
 			break
 		}
 		if folded := text.FoldedForm(line); strings.HasPrefix(folded, "kinh gui") || strings.HasPrefix(folded, "can cu") {
@@ -106,7 +107,8 @@ func Read(page protocol.PageText) (out Letterhead) {
 		return Letterhead{}
 	}
 	if m := annexNumberPattern().FindStringSubmatch(out.Subject); m != nil && out.Kind == annex {
-		out.Number, out.Subject = m[1], out.Subject[len(m[0]):]
+		out.Number = m[1]
+		out.Subject = out.Subject[len(m[0]):]
 	}
 	if isDraft {
 		out.Kind = "Dự thảo " + out.Kind
@@ -147,9 +149,11 @@ func hasMotto(rows []row) bool {
 // parseHeading splits a heading such as "BÁO CÁO" into the kind and the rest of the row. Headings are in capitals,
 // except that of an annex.
 func parseHeading(line string) (kind, rest string, ok bool) {
-	words, prefix := strings.Fields(line), ""
+	words := strings.Fields(line)
+	prefix := ""
 	if len(words) > 2 && text.FoldedForm(words[0]+" "+words[1]) == "du thao" {
-		words, prefix = words[2:], "Dự thảo "
+		words = words[2:]
+		prefix = "Dự thảo "
 	}
 	for _, kind := range kinds {
 		n := strings.Count(kind, " ") + 1
@@ -198,7 +202,8 @@ func subjectBelow(heading row, rows []row) string {
 	var lines []string
 	previous := heading
 	for i, r := range rows[:min(len(rows), maxSubjectRows)] {
-		line, maxDistance := r.text(), float64(maxSubjectRowDistance)
+		line := r.text()
+		maxDistance := float64(maxSubjectRowDistance)
 		folded := text.FoldedForm(line)
 		if i == 0 {
 			maxDistance *= 2
@@ -207,7 +212,8 @@ func subjectBelow(heading row, rows []row) string {
 		if folded == "" || !isPlaced || startsNewBlock(r, lines) || r.middle()-previous.middle() > maxDistance || i > 0 && previous.bold && !r.bold || len(r.columns()) > 1 {
 			break
 		}
-		lines, previous = append(lines, line), r
+		lines = append(lines, line)
+		previous = r
 	}
 	return strings.Join(lines, " ")
 }
@@ -237,7 +243,8 @@ func startsUpperOrDigit(s string) bool { return isUpper(string([]rune(s)[0])) }
 // letterSubject joins the rows of an official letter's subject, which is in the left column, starting with rows[0].
 func letterSubject(rows []row) string {
 	first := rows[0].columns()[0]
-	lines, previous := []string{first.text()}, first
+	lines := []string{first.text()}
+	previous := first
 	for _, r := range rows[1:min(len(rows), maxSubjectRows+1)] {
 		c := r.columns()[0]
 		if c.left() > first.right() {
@@ -247,7 +254,8 @@ func letterSubject(rows []row) string {
 		if folded == "" || strings.HasPrefix(folded, "kinh gui") || c.middle()-previous.middle() > maxSubjectRowDistance || math.Abs(c.centre()-first.centre()) > maxCentreOffset && math.Abs(c.left()-first.left()) > maxCentreOffset {
 			break
 		}
-		lines, previous = append(lines, c.text()), c
+		lines = append(lines, c.text())
+		previous = c
 	}
 	return strings.Join(lines, " ")
 }

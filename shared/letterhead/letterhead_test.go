@@ -22,9 +22,11 @@ func layOut(rows string) (page protocol.PageText) {
 			if len(columns) == 2 {
 				centre = 140 + 290*float64(i)
 			}
-			x, y := centre-runeWidth*float64(utf8.RuneCountInString(column))/2, 18*float64(n)
+			x := centre - runeWidth*float64(utf8.RuneCountInString(column))/2
+			y := 18 * float64(n)
 			if body, ok := strings.CutPrefix(column, ">"); ok {
-				column, x = body, 90
+				column = body
+				x = 90
 			}
 			var line protocol.TextLine
 			for _, w := range strings.Fields(column) {
@@ -100,7 +102,8 @@ func TestReadOrigin(t *testing.T) {
 		if got := letterhead.ReadOrigin(text); got != want {
 			t.Errorf("%q: got %+v, want %+v", page, got, want)
 		}
-		if text.Recognized = true; letterhead.ReadOrigin(text) != (letterhead.Origin{}) {
+		text.Recognized = true
+		if letterhead.ReadOrigin(text) != (letterhead.Origin{}) {
 			t.Errorf("%q was read from a scan", page)
 		}
 	}

@@ -65,7 +65,8 @@ func (r row) columns() (out []row) {
 	start := 0
 	for i := 1; i <= len(r.words); i++ {
 		if i == len(r.words) || r.words[i].Box[0]-r.words[i-1].Box[2] > minColumnGap {
-			out, start = append(out, row{r.words[start:i], r.bold}), i
+			out = append(out, row{r.words[start:i], r.bold})
+			start = i
 		}
 	}
 	return out

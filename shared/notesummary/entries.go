@@ -60,7 +60,8 @@ func Entries(p Page, c Content) (out []Entry) {
 		out = append(out, Entry{Kind: Bookmark})
 	}
 	var handwriting []ink.Box
-	highlights, isCommented := map[string]int{}, map[string]bool{}
+	highlights := map[string]int{}
+	isCommented := map[string]bool{}
 	for _, s := range p.Strokes {
 		isCommented[s.AttachedTo] = true
 	}
@@ -93,7 +94,8 @@ func Entries(p Page, c Content) (out []Entry) {
 func (c Content) highlight(s ink.Stroke, quote string) Entry {
 	e := Entry{Kind: Highlight, Box: s.Bounds(), Colour: s.RGB()}
 	if quote != "" && !c.NoCopy {
-		e.Quote, e.IsMachineRead = quote, c.Text.Recognized
+		e.Quote = quote
+		e.IsMachineRead = c.Text.Recognized
 	} else if c.Width > 0 {
 		e.Region = c.regionAround(e.Box)
 	}
@@ -107,7 +109,8 @@ func (c Content) wordsUnder(s ink.Stroke) string {
 		return ""
 	}
 	var words []string
-	covers, hasSkipped := coverageOf(s), false
+	covers := coverageOf(s)
+	hasSkipped := false
 	for _, line := range c.Text.Lines {
 		for _, w := range line.Words {
 			switch {
@@ -116,7 +119,8 @@ func (c Content) wordsUnder(s ink.Stroke) string {
 			case line.CustomEncoding:
 				return ""
 			case hasSkipped:
-				words, hasSkipped = append(words, "…", w.Text), false
+				words = append(words, "…", w.Text)
+				hasSkipped = false
 			default:
 				words = append(words, w.Text)
 			}
@@ -164,12 +168,14 @@ func (c Content) regionAround(box ink.Box) ink.Box {
 	if c.Width == 0 || c.sheetOf(box) > 0 {
 		return band
 	}
-	band.MinX, band.MaxX = min(band.MinX, 0), max(band.MaxX, c.Width)
+	band.MinX = min(band.MinX, 0)
+	band.MaxX = max(band.MaxX, c.Width)
 	hasWords := false
 	for _, line := range c.Text.Lines {
 		for _, w := range line.Words {
 			if band.Overlaps(boxOf(w)) {
-				box, hasWords = box.Union(boxOf(w)), true
+				box = box.Union(boxOf(w))
+				hasWords = true
 			}
 		}
 	}

@@ -27,7 +27,8 @@ func sampleContent() Content {
 	for row, line := range []string{"a b c", "d e f", "g h i", "j k l"} {
 		var words []protocol.TextWord
 		for column, word := range strings.Fields(line) {
-			x, y := float64(100+50*column), float64(100+16*row)
+			x := float64(100 + 50*column)
+			y := float64(100 + 16*row)
 			words = append(words, protocol.TextWord{Text: word, Box: [4]float64{x, y, x + 45, y + 14}})
 		}
 		c.Text.Lines = append(c.Text.Lines, protocol.TextLine{Words: words})
@@ -44,10 +45,12 @@ func TestHighlightsQuoteTheirWords(t *testing.T) {
 	} {
 		note := stroke(ink.Note, 610, 100, 700, 130)
 		note.Text, note.AttachedTo = "why?", s.ID
-		p, c := Page{Strokes: []ink.Stroke{note, s}}, sampleContent()
+		p := Page{Strokes: []ink.Stroke{note, s}}
+		c := sampleContent()
 		c.Text.Recognized = true
 		got := Entries(p, c)
-		if e := got[0]; len(got) != 1 || e.Quote != want || e.Note != "why?" || e.HasPicture() != (want == "") || e.IsMachineRead == e.HasPicture() {
+		e := got[0]
+		if len(got) != 1 || e.Quote != want || e.Note != "why?" || e.HasPicture() != (want == "") || e.IsMachineRead == e.HasPicture() {
 			t.Errorf("%q: %+v", want, got)
 		}
 		c.NoCopy = true
@@ -61,8 +64,9 @@ func TestHighlightsQuoteTheirWords(t *testing.T) {
 }
 
 func TestHandwritingIsClusteredWithTheLinesBesideIt(t *testing.T) {
-	p, c := Page{IsBookmarked: true, Strokes: []ink.Stroke{stroke(ink.Pen, 50, 803, 90, 803), stroke(ink.Pen, 50, 797, 90, 797),
-		stroke(ink.Pen, 150, 115, 195, 115), stroke(ink.Pen, 620, 105, 700, 105)}}, sampleContent()
+	p := Page{IsBookmarked: true, Strokes: []ink.Stroke{stroke(ink.Pen, 50, 803, 90, 803), stroke(ink.Pen, 50, 797, 90, 797),
+		stroke(ink.Pen, 150, 115, 195, 115), stroke(ink.Pen, 620, 105, 700, 105)}}
+	c := sampleContent()
 	got := Entries(p, c)
 	if len(got) != 4 || got[0].Kind != Bookmark || got[2].IsOnBlankPage || !got[3].IsOnBlankPage {
 		t.Fatalf("%+v", got)

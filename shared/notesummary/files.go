@@ -19,7 +19,8 @@ func (s Source) files(item meeting.ItemID) (out []Document) {
 		}
 		d, isRecalled := s.describeFile(item, hash)
 		file := meeting.Document{ID: id.Document, Versions: []meeting.Version{{Number: 1, Hash: hash, Pages: math.MaxInt}}}
-		if d.Pages = s.Pages(id, file, nil); !isRecalled && !s.Erased[hash] && len(d.Pages) > 0 {
+		d.Pages = s.Pages(id, file, nil)
+		if !isRecalled && !s.Erased[hash] && len(d.Pages) > 0 {
 			out = append(out, d)
 		}
 	}
@@ -30,7 +31,8 @@ func (s Source) files(item meeting.ItemID) (out []Document) {
 func (s Source) describeFile(item meeting.ItemID, hash string) (out Document, isRecalled bool) {
 	for _, d := range s.State.Contents[item].Documents {
 		if slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == hash }) {
-			out.Title, out.IsConfidential = d.Title, out.IsConfidential || d.Handling.IsConfidential()
+			out.Title = d.Title
+			out.IsConfidential = out.IsConfidential || d.Handling.IsConfidential()
 			isRecalled = isRecalled || s.State.IsRecalled(item, d.Handling)
 		}
 	}

@@ -51,7 +51,9 @@ func drawStroke(dst *image.RGBA, s ink.Stroke, scale float64) {
 	if area.Empty() || s.Tool == ink.Note {
 		return
 	}
-	raster, mask, c := vector.NewRasterizer(area.Dx(), area.Dy()), image.NewAlpha(area.Sub(area.Min)), s.RGB()
+	raster := vector.NewRasterizer(area.Dx(), area.Dy())
+	mask := image.NewAlpha(area.Sub(area.Min))
+	c := s.RGB()
 	for _, path := range s.Paths(ink.DrawTolerance) {
 		for _, polygon := range path.Outline(ink.DrawTolerance) {
 			to := raster.MoveTo

@@ -71,7 +71,8 @@ func (s Source) Collect(pagesOf func(meeting.LayerID, meeting.Document) []Page) 
 				continue
 			}
 			pages := slices.Clone(pagesOf(meeting.LayerID{Item: id, Document: d.ID}, d))
-			if pages = slices.DeleteFunc(pages, func(p Page) bool { return s.Erased[p.Hash] }); len(pages) > 0 {
+			pages = slices.DeleteFunc(pages, func(p Page) bool { return s.Erased[p.Hash] })
+			if len(pages) > 0 {
 				item.Documents = append(item.Documents, Document{Title: d.Title, IsConfidential: d.Handling.IsConfidential(), Pages: pages})
 			}
 		}
@@ -87,7 +88,9 @@ func (s Source) Collect(pagesOf func(meeting.LayerID, meeting.Document) []Page) 
 // Pages returns a document's pages with notes: those of the latest version, and then those of earlier versions. toLatest
 // returns the map from an earlier version, or the zero Map if it is unknown.
 func (s Source) Pages(id meeting.LayerID, d meeting.Document, toLatest func(meeting.Version) reanchor.Map) []Page {
-	latest, pages, mapByVersion := d.LatestVersion().Number, map[meeting.PageRef]Page{}, map[int]reanchor.Map{}
+	latest := d.LatestVersion().Number
+	pages := map[meeting.PageRef]Page{}
+	mapByVersion := map[int]reanchor.Map{}
 	mapFrom := func(version int) reanchor.Map {
 		_, isKnown := mapByVersion[version]
 		if v, ok := d.Version(version); ok && !isKnown && version < latest && !s.Erased[v.Hash] {

@@ -18,12 +18,14 @@ var ErrTooLong = errors.New("the note does not fit on the page")
 // Fit returns the note with a box that holds all its text and lies inside sheet. The box has the top left corner (x, y)
 // and the given width if possible. Otherwise Fit moves it, then widens it, and then makes the text smaller.
 func Fit(note ink.Stroke, x, y, width float64, sheet ink.Box) (_ ink.Stroke, err error) {
-	maxWidth, paragraphs := sheet.MaxX-sheet.MinX, shape(note.Text)
+	maxWidth := sheet.MaxX - sheet.MinX
+	paragraphs := shape(note.Text)
 	for width = min(max(width, MinWidth), maxWidth); ; {
 		height := float64(len(wrap(paragraphs, note.Thickness(), width)))*note.Thickness()*ink.NoteLineHeightFactor + 2*ink.NotePadding
 		switch {
 		case height <= sheet.MaxY-sheet.MinY:
-			x, y = max(min(x, sheet.MaxX-width), sheet.MinX), max(min(y, sheet.MaxY-height), sheet.MinY)
+			x = max(min(x, sheet.MaxX-width), sheet.MinX)
+			y = max(min(y, sheet.MaxY-height), sheet.MinY)
 			// Whole points survive packing, so that Lines wraps at the same width.
 			x = math.Floor(x)
 			note.Ink, err = ink.Box{MinX: x, MinY: y, MaxX: x + math.Floor(width), MaxY: y + height}.Pack()
@@ -53,10 +55,12 @@ func Lines(note ink.Stroke) (lines []string) {
 
 // Glyphs returns the glyphs of each of the note's Lines, in page coordinates.
 func Glyphs(note ink.Stroke) (lines [][]Glyph) {
-	b, size := note.Bounds(), note.Thickness()
+	b := note.Bounds()
+	size := note.Thickness()
 	for i, line := range wrap(shape(note.Text), size, b.MaxX-b.MinX) {
 		var glyphs []Glyph
-		x, y := b.MinX+ink.NotePadding, b.MinY+ink.NotePadding+size*(ink.NoteBaselineFactor+float64(i)*ink.NoteLineHeightFactor)
+		x := b.MinX + ink.NotePadding
+		y := b.MinY + ink.NotePadding + size*(ink.NoteBaselineFactor+float64(i)*ink.NoteLineHeightFactor)
 		for _, c := range line {
 			for _, g := range c.glyphs {
 				glyphs = append(glyphs, Glyph{g.ID, x + g.X*size, y + g.Y*size})
@@ -72,17 +76,26 @@ func Glyphs(note ink.Stroke) (lines [][]Glyph) {
 func wrap(paragraphs [][]cluster, fontSize, boxWidth float64) (lines [][]cluster) {
 	limit := (math.Floor(boxWidth) - 2*ink.NotePadding) / fontSize
 	for _, p := range paragraphs {
-		lineStart, wordStart, lineWidth, wordWidth := 0, 0, 0.0, 0.0
+		lineStart := 0
+		wordStart := 0
+		lineWidth := 0.0
+		wordWidth := 0.0
 		for i, c := range p {
 			isSpace := c.text[0] == ' '
 			for !isSpace && i > lineStart && lineWidth+c.width > limit {
 				if wordStart == lineStart {
-					wordStart, wordWidth = i, 0
+					wordStart = i
+					wordWidth = 0
 				}
-				lines, lineStart, lineWidth = append(lines, p[lineStart:wordStart]), wordStart, wordWidth
+				lines = append(lines, p[lineStart:wordStart])
+				lineStart = wordStart
+				lineWidth = wordWidth
 			}
-			if lineWidth, wordWidth = lineWidth+c.width, wordWidth+c.width; isSpace {
-				wordStart, wordWidth = i+1, 0
+			lineWidth = lineWidth + c.width
+			wordWidth = wordWidth + c.width
+			if isSpace {
+				wordStart = i + 1
+				wordWidth = 0
 			}
 		}
 		lines = append(lines, p[lineStart:])

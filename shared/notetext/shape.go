@@ -73,7 +73,8 @@ func shape(text string) (paragraphs [][]cluster) {
 				if i == 0 || g.ClusterIndex != glyphs[i-1].ClusterIndex {
 					clusters = append(clusters, cluster{text: runes[g.ClusterIndex : g.ClusterIndex+max(g.RuneCount, 1)]})
 				}
-				c, id := &clusters[len(clusters)-1], uint16(g.GlyphID) //nolint:gosec // TrueType glyph IDs have 16 bits
+				c := &clusters[len(clusters)-1]
+				id := uint16(g.GlyphID) //nolint:gosec // TrueType glyph IDs have 16 bits
 				c.glyphs = append(c.glyphs, Glyph{id, c.width + float64(g.XOffset)/em, -float64(g.YOffset) / em})
 				c.width += float64(g.XAdvance) / em
 			}

@@ -29,7 +29,8 @@ func TestAllTextIsDrawnInsideTheBox(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := strings.Join(rapid.SliceOfN(words, 1, 100).Draw(t, "words"), "")
 		note, err := notetext.Fit(ink.Stroke{Tool: ink.Note, Width: 2, Text: text}, 500, 800, rapid.Float64Range(0, 700).Draw(t, "width"), a4)
-		box, lines := note.Bounds(), notetext.Lines(note)
+		box := note.Bounds()
+		lines := notetext.Lines(note)
 		if err != nil || a4.Grow(0.1).Union(box) != a4.Grow(0.1) || strings.Join(lines, "") != strings.ReplaceAll(text, "\n", "") {
 			t.Fatalf("lines %q in %v, %v", lines, box, err)
 		}

@@ -52,7 +52,9 @@ func (r AuditRecord) Describe(translate func(key string, values ...any) string) 
 		}
 		return name
 	}
-	action, object, detail = text("audit.did.", r.What, r.Detail), r.Title, r.Detail
+	action = text("audit.did.", r.What, r.Detail)
+	object = r.Title
+	detail = r.Detail
 	if action == r.What {
 		action = text("sign_ins.did.", r.What)
 	}

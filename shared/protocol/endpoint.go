@@ -137,7 +137,8 @@ func (t Template) call(body any, args []string) Call {
 	segments := strings.Split(path, "/")
 	for i, segment := range segments {
 		if strings.HasPrefix(segment, "{") {
-			segments[i], args = url.PathEscape(args[0]), args[1:]
+			segments[i] = url.PathEscape(args[0])
+			args = args[1:]
 		}
 	}
 	return Call{Template: t, Path: strings.Join(segments, "/"), Body: body, IsInvalid: isInvalid}

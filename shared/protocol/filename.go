@@ -87,7 +87,8 @@ func SanitizeFileName(title string) string {
 		_, size := utf8.DecodeLastRuneInString(name)
 		name = name[:len(name)-size]
 	}
-	if name = strings.Trim(name, " ."); name == "" {
+	name = strings.Trim(name, " .")
+	if name == "" {
 		return "document"
 	}
 	return name

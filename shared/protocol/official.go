@@ -230,7 +230,8 @@ func OfficialFilePart(s meeting.State, ref meeting.OfficialRef) string {
 	if item == "" {
 		return ""
 	}
-	part, content := "nội dung "+s.ItemNumber(item), s.Contents[item]
+	part := "nội dung " + s.ItemNumber(item)
+	content := s.Contents[item]
 	if v, _ := content.FindVote(vote); v.Order > 0 && len(content.Votes) > 1 {
 		part += " biểu quyết " + strconv.Itoa(v.Order)
 	}

@@ -73,7 +73,8 @@ func (p Passage) ChangedFigures() (out []string) {
 	if p.GeneratedText == "" || p.SourceChanged {
 		return nil
 	}
-	before, after := figuresIn(p.GeneratedText), figuresIn(p.Text)
+	before := figuresIn(p.GeneratedText)
+	after := figuresIn(p.Text)
 	if len(unmatchedFigures(after, before)) == 0 {
 		return nil
 	}
@@ -108,7 +109,8 @@ func isSameFigure(a, b string) bool {
 func unmatchedFigures(a, b []string) (out []string) {
 	for _, figure := range a {
 		at := slices.IndexFunc(b, func(other string) bool { return isSameFigure(figure, other) })
-		if b = b[at+1:]; at < 0 {
+		b = b[at+1:]
+		if at < 0 {
 			out = append(out, figure)
 		}
 	}

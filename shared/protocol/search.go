@@ -118,7 +118,8 @@ func (p PageText) matchAt(s text.WordRange) (out PageMatch) {
 	begin := 0 // page-wide index of the line's first word
 	for _, line := range p.Lines {
 		end := begin + len(line.Words)
-		first, last := max(s.First-begin, 0), min(s.Last-begin, len(line.Words)-1)
+		first := max(s.First-begin, 0)
+		last := min(s.Last-begin, len(line.Words)-1)
 		begin = end
 		if first > last {
 			continue

@@ -21,11 +21,14 @@ func TestSnippet(t *testing.T) { // [H24a]
 	content := "Thống nhất chủ trương.\n\nGiao Sở Xây dựng " + strings.Repeat("dài ", 99)
 	q, _ := text.ParseQuery("chu truong giao")
 	hit, ok := protocol.MeetingHit{}.WithSnippet(content, q)
-	before, match, after := hit.Before, hit.Match, hit.After
+	before := hit.Before
+	match := hit.Match
+	after := hit.After
 	if !ok || before != "Thống nhất" || match != "chủ trương. Giao" || !strings.HasPrefix(after, "Sở Xây dựng dài") || len([]rune(after)) > protocol.MaxSnippetContext {
 		t.Errorf("%q %q %q %v", before, match, after, ok)
 	}
-	if q, _ = text.ParseQuery("không có"); true {
+	q, _ = text.ParseQuery("không có")
+	if true {
 		if _, ok = hit.WithSnippet(content, q); ok {
 			t.Error("found what is not there")
 		}

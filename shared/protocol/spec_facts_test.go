@@ -232,7 +232,8 @@ func fieldsOf(typ reflect.Type) (out []string) {
 // for nobody, the map lists the actors for whom the command is accepted as a no-op.
 func permissionsFromGolden(t testing.TB) map[string][]string {
 	t.Helper()
-	did, was := map[string][]string{}, map[string][]string{}
+	did := map[string][]string{}
+	was := map[string][]string{}
 	for _, file := range []string{"permissions.txt", "votes.txt"} {
 		data, err := os.ReadFile("../domain/meeting/testdata/" + file)
 		if err != nil {
@@ -299,7 +300,9 @@ func TestSpecRolesMatchPermissions(t *testing.T) { // [C8]
 		}
 		checked++
 		slices.Sort(want)
-		if got, want = slices.Compact(got), slices.Compact(want); !slices.Equal(got, want) {
+		got = slices.Compact(got)
+		want = slices.Compact(want)
+		if !slices.Equal(got, want) {
 			t.Errorf("%s: SPEC.md lets in %q, the program %q", row[0], want, got)
 		}
 	}

@@ -52,7 +52,8 @@ func TestSpecTaskRolesMatchPermissions(t *testing.T) { // [Z2]
 	if err != nil {
 		t.Fatal(err)
 	}
-	may, cast := map[string][]string{}, []string(nil)
+	may := map[string][]string{}
+	cast := []string(nil)
 	for line := range strings.Lines(string(data)) {
 		f := strings.Fields(strings.Replace(line, "give a part", "divide", 1))
 		switch {

@@ -51,9 +51,11 @@ func ParseStoredStream(name string) (s StreamName, ok bool) {
 		ok = s.Kind == StreamRoom
 	case !text.ValidID(ids[0]):
 	case s.Kind == StreamTasks:
-		s.Person, ok = meeting.PersonID(ids[0]), len(ids) == 1
+		s.Person = meeting.PersonID(ids[0])
+		ok = len(ids) == 1
 	case s.Kind == StreamPrivateNotes:
-		s.Meeting, ok = ids[0], len(ids) == 1
+		s.Meeting = ids[0]
+		ok = len(ids) == 1
 	default:
 		s.Meeting = ids[0]
 		s.Stream, ok = meeting.NewStream(s.Kind, ids[1:])

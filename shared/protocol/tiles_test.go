@@ -37,7 +37,8 @@ func TestMaxTileWidth(t *testing.T) { // [H21]
 	// For any page size, the result is one of TileWidths. A result above TileWidthXL respects the height limit and has
 	// no more resolution than a screen can show.
 	rapid.Check(t, func(t *rapid.T) {
-		w, h := rapid.Float64Range(1, 100_000).Draw(t, "w"), rapid.Float64Range(1, 100_000).Draw(t, "h")
+		w := rapid.Float64Range(1, 100_000).Draw(t, "w")
+		h := rapid.Float64Range(1, 100_000).Draw(t, "h")
 		got := protocol.MaxTileWidth(w, h)
 		if !slices.Contains(protocol.TileWidths, got) || got < protocol.TileWidthXL {
 			t.Fatalf("%d", got)

@@ -42,7 +42,8 @@ func FilterByName[T any](list []T, input string, name func(T) string) []T {
 func filterByAccents[T any](list []T, words []string, name func(T) string, partial bool) []T {
 	last := len(words) - 1
 	return slices.DeleteFunc(slices.Clone(list), func(x T) bool {
-		exact, plain := Tokens(LowerWithAccents(name(x))), Tokens(LowerWithoutAccents(name(x)))
+		exact := Tokens(LowerWithAccents(name(x)))
+		plain := Tokens(LowerWithoutAccents(name(x)))
 		for i, w := range words {
 			switch {
 			case LowerWithoutAccents(w) == w:
@@ -73,7 +74,8 @@ func lowerCaseNFC(s string) string { return strings.ToLower(norm.NFC.String(s)) 
 // matchesPartlyTypedWord reports whether a partly typed word can become a prefix of name. That is the case if name
 // starts with the word's letters and has every accent that was already typed.
 func matchesPartlyTypedWord(name, word string) bool {
-	have, want := splitLettersAndAccents(name), splitLettersAndAccents(word)
+	have := splitLettersAndAccents(name)
+	want := splitLettersAndAccents(word)
 	if len(want) > len(have) {
 		return false
 	}

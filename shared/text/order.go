@@ -110,7 +110,8 @@ func ComparePrecedence(a, b int) int {
 
 // SortPeople sorts by ComparePrecedence, then by NameSortKey, then by the exact name and ID.
 func SortPeople[T any](people []T, sortFields func(T) (precedence int, name, id string)) {
-	keys, unsorted := make([]personKey, len(people)), slices.Clone(people)
+	keys := make([]personKey, len(people))
+	unsorted := slices.Clone(people)
 	for i, one := range people {
 		order, name, id := sortFields(one)
 		keys[i] = personKey{i, order, NameSortKey(name), name + "\x00" + id}

@@ -56,7 +56,8 @@ func TestSortKeyIgnoresEncoding(t *testing.T) {
 func TestPeopleWithoutARankComeLast(t *testing.T) {
 	ranks := map[string]int{"An": 0, "Bình": 20, "Chi": 10}
 	got := []string{"An", "Bình", "Chi"}
-	if SortPeople(got, func(s string) (int, string, string) { return ranks[s], s, "" }); !slices.Equal(got, []string{"Chi", "Bình", "An"}) {
+	SortPeople(got, func(s string) (int, string, string) { return ranks[s], s, "" })
+	if !slices.Equal(got, []string{"Chi", "Bình", "An"}) {
 		t.Errorf("order = %v", got)
 	}
 }

@@ -149,14 +149,16 @@ func findTokens(words []string, tokenize func(string) []string, phrase []string,
 	at := 0
 	for i, w := range words {
 		for _, t := range tokenize(w) {
-			all, owners = append(all, t), append(owners, i)
+			all = append(all, t)
+			owners = append(owners, i)
 		}
 		for end := at + len(phrase); end <= len(all); end = at + len(phrase) {
 			if !slices.Equal(all[at:end], phrase) {
 				at++
 				continue
 			}
-			if out = append(out, WordRange{First: owners[at], Last: owners[end-1]}); len(out) == limit {
+			out = append(out, WordRange{First: owners[at], Last: owners[end-1]})
+			if len(out) == limit {
 				return out
 			}
 			at = end

@@ -37,7 +37,8 @@ func TestFoldOfEveryRune(t *testing.T) {
 		if r >= 0xD800 && r < 0xE000 {
 			continue
 		}
-		alone, among := text.LowerWithoutAccents(string(r)), text.LowerWithoutAccents("\u4e2d"+string(r))
+		alone := text.LowerWithoutAccents(string(r))
+		among := text.LowerWithoutAccents("\u4e2d" + string(r))
 		if "\u4e2d"+alone != among {
 			t.Errorf("%q folds to %q alone, to %q among others", r, alone, among)
 		}

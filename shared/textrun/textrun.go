@@ -41,11 +41,13 @@ func Parse(data []byte) (run Run, err error) {
 		if len(data) < headerBytes || data[0] > 1 || len(run) == protocol.TextRunPages {
 			return nil, errInvalid
 		}
-		size, rest := binary.BigEndian.Uint32(data[1:]), data[headerBytes:]
+		size := binary.BigEndian.Uint32(data[1:])
+		rest := data[headerBytes:]
 		if int64(size) > int64(len(rest)) {
 			return nil, errInvalid
 		}
-		run, data = append(run, Page{Pending: data[0] == 1, Gzip: rest[:size]}), rest[size:]
+		run = append(run, Page{Pending: data[0] == 1, Gzip: rest[:size]})
+		data = rest[size:]
 	}
 	return run, nil
 }

@@ -307,7 +307,8 @@ func (b *browserTab) waitForPageText(h *testServer, page int) {
 		}
 	}()
 	b.waitFor(fmt.Sprintf("the text of page %d is exposed", page), func() bool {
-		rest, tree = want, b.accessibilityTree()
+		rest = want
+		tree = b.accessibilityTree()
 		for _, n := range tree {
 			for word := range strings.FieldsSeq(n.name) {
 				if n.role == "StaticText" && len(rest) > 0 && word == rest[0] {
@@ -378,7 +379,8 @@ func TestBrowserKeysAndSystemSettings(t *testing.T) {
 		`key: "F5"`: false, `key: "F11"`: false, `key: "r", ctrlKey: true`: false, `key: "r", metaKey: true`: false,
 		`key: "+", ctrlKey: true`: false, `key: "-", ctrlKey: true`: false, `key: "0", ctrlKey: true`: false, `key: "f", ctrlKey: true`: true,
 	} {
-		if cancelled := eval[bool](b, `!document.body.dispatchEvent(new KeyboardEvent("keydown", {bubbles: true, cancelable: true, `+key+`}))`); cancelled != wantCancelled {
+		cancelled := eval[bool](b, `!document.body.dispatchEvent(new KeyboardEvent("keydown", {bubbles: true, cancelable: true, `+key+`}))`)
+		if cancelled != wantCancelled {
 			t.Errorf("%s: cancelled is %t", key, cancelled)
 		}
 	}

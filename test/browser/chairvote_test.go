@@ -22,10 +22,12 @@ func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	s.must(s.chairWindow.PressAndConfirm(t.Context(), label("vote.chair.open"))) // two voters cannot reach a majority
 	s.portraitTab.voteYes("chairvote-portrait", func() bool { return s.ballotCount("v1") == 1 })
 	s.landscapeTab.voteYes("chairvote-landscape", func() bool { return s.ballotCount("v1") == 2 })
-	closeLabel, announceLabel := label("vote.chair.close"), label("vote.chair.announce")
+	closeLabel := label("vote.chair.close")
+	announceLabel := label("vote.chair.announce")
 	s.press(closeLabel) // everybody has voted, so nothing is asked
 	s.waitForText(announceLabel)
-	portraitBefore, landscapeBefore := s.portraitTab.screenshot(), s.landscapeTab.screenshot()
+	portraitBefore := s.portraitTab.screenshot()
+	landscapeBefore := s.landscapeTab.screenshot()
 	s.press(announceLabel)
 
 	s.portraitTab.waitFor("the result is announced", func() bool {

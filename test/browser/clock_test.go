@@ -27,7 +27,8 @@ func TestClientWorksWithClockOffByAYear(t *testing.T) {
 	all := h.renderReferencePages()
 	electors := h.peopleWithRole("delegate")[:2]
 	const year = 365 * 24 * time.Hour
-	late, early := newTab(t, startBrowser(t, h), portraitTablet), newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
+	late := newTab(t, startBrowser(t, h), portraitTablet)
+	early := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
 	for i, b := range []*browserTab{late, early} {
 		b.skewClock([]time.Duration{-year, year}[i])
 		b.visit(h.proxyURL + "/")

@@ -172,7 +172,8 @@ func (srv *testServer) bodyWords(page int) (words []string) {
 func (srv *testServer) openSecretVote(vote meeting.VoteID, elector person) (question string) {
 	srv.t.Helper()
 	plan, _ := meeting.VoteTemplate(meeting.TemplatePersonnel)
-	plan.Question, plan.Electors = "Bổ nhiệm Chánh Văn phòng", meeting.NamedElectors
+	plan.Question = "Bổ nhiệm Chánh Văn phòng"
+	plan.Electors = meeting.NamedElectors
 	plan.Named = []meeting.PersonID{meeting.PersonID(elector.ID), meeting.PersonID(srv.personWithRole("chair").ID)}
 	srv.markAllPresent()
 	srv.sendAsChair(meeting.PrepareVote{Item: srv.item, Vote: vote, Plan: plan}, meeting.PoseVote{Item: srv.item, Vote: vote}, meeting.OpenVote{Item: srv.item, Vote: vote})

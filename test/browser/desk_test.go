@@ -39,7 +39,8 @@ func TestDeskIsDownloadedOnlyWhenItIsOpened(t *testing.T) {
 	b.saveScreenshot("desk-loaded")
 
 	srv.proxy.setDisconnected(true)
-	if b.visit(srv.proxyURL + "/"); !runsDesk() {
+	b.visit(srv.proxyURL + "/")
+	if !runsDesk() {
 		t.Error("a later visit without a network does not start the program with the desk")
 	}
 }

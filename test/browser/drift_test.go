@@ -50,7 +50,8 @@ func TestTapsThatDriftPressTheKeyThatTheyTouched(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b, p := newTab(t, startBrowser(t, h), portraitTablet.lowDPI()), h.personWithRole("delegate")
+			b := newTab(t, startBrowser(t, h), portraitTablet.lowDPI())
+			p := h.personWithRole("delegate")
 			b.visit(h.proxyURL + "/")
 			b.choosePerson(p)
 			keys := map[rune]rect{}
@@ -58,7 +59,8 @@ func TestTapsThatDriftPressTheKeyThatTheyTouched(t *testing.T) {
 				keys[digit] = b.waitForControl(control{"button", string(digit)})
 			}
 			for i, digit := range p.PIN {
-				from, by := point{keys[digit].x + 6, keys[digit].y + 6}, drifts[i%len(drifts)]
+				from := point{keys[digit].x + 6, keys[digit].y + 6}
+				by := drifts[i%len(drifts)]
 				tap(b, from, point{from.x + by.x, from.y + by.y})
 			}
 			b.tapAndWait(button("pin.enter"), func() bool { return !b.hasControl(textBox("a11y.pin")) })
@@ -174,7 +176,9 @@ func TestRestingFingerTapsNothingThatTheBallotCoversOrReplaces(t *testing.T) {
 	b.press(button("vote.send"))
 
 	plan := h.newTestVotePlan([]person{delegate}) // an empty choice is a valid ballot in the next vote
-	plan.Poll.Method, plan.Poll.MaxChoices, plan.Poll.Options = poll.ChooseMany, 1, []poll.Option{{Label: "Phương án 1"}}
+	plan.Poll.Method = poll.ChooseMany
+	plan.Poll.MaxChoices = 1
+	plan.Poll.Options = []poll.Option{{Label: "Phương án 1"}}
 	plan.Poll.Rule = plan.Poll.Rule.AdaptToMethod(poll.ChooseMany, 1)
 	h.sendAsChair(meeting.CancelVote{Item: h.item, Vote: "first", Reason: "Nhầm nội dung"},
 		meeting.PrepareVote{Item: h.item, Vote: "second", Plan: plan}, meeting.OpenVote{Item: h.item, Vote: "second"})

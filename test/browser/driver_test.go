@@ -71,7 +71,8 @@ func (chrome) typeText(ctx context.Context, text string) error {
 		letters := []rune(strings.TrimSuffix(word, " "))
 		for n := 1; n <= len(letters); n++ {
 			at := int64(n)
-			if _, err := chromedp.Call(ctx, input.ImeSetComposition, input.ImeSetCompositionParams{Text: string(letters[:n]), SelectionStart: at, SelectionEnd: at}); err != nil {
+			_, err := chromedp.Call(ctx, input.ImeSetComposition, input.ImeSetCompositionParams{Text: string(letters[:n]), SelectionStart: at, SelectionEnd: at})
+			if err != nil {
 				return err
 			}
 		}

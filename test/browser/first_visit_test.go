@@ -180,7 +180,8 @@ func TestInstalledCAIsTrusted(t *testing.T) {
 // installCA installs the CA certificate by following the Linux instructions on the server's help page.
 func installCA(t *testing.T, home string, caCert []byte) {
 	t.Helper()
-	file, db := filepath.Join(home, "phonghop.crt"), filepath.Join(home, ".pki", "nssdb")
+	file := filepath.Join(home, "phonghop.crt")
+	db := filepath.Join(home, ".pki", "nssdb")
 	if err := os.MkdirAll(db, 0o700); err != nil {
 		t.Fatal(err)
 	}

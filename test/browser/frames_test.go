@@ -55,9 +55,11 @@ func TestReaderSleepsAndTurnsPagesCheaply(t *testing.T) {
 	page := 1
 	// Background events, such as the end of a download, can add work to a turn, so one cheap turn is enough.
 	b.waitFor("a page turn is cheap", func() bool {
-		key, step := kb.ArrowRight, 1
+		key := kb.ArrowRight
+		step := 1
 		if page == 3 {
-			key, step = kb.ArrowLeft, -1
+			key = kb.ArrowLeft
+			step = -1
 		}
 		page += step
 		eval[int](b, `resetWork()`)

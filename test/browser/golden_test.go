@@ -46,13 +46,18 @@ func downscale(img image.Image) *image.RGBA {
 	size := in.Rect.Size()
 	out := image.NewRGBA(image.Rect(0, 0, goldenWidthPixels, int(math.Round(float64(size.Y)*goldenWidthPixels/float64(size.X)))))
 	for y := range out.Rect.Dy() {
-		top, below := y*size.Y/out.Rect.Dy(), (y+1)*size.Y/out.Rect.Dy()
+		top := y * size.Y / out.Rect.Dy()
+		below := (y + 1) * size.Y / out.Rect.Dy()
 		for x := range out.Rect.Dx() {
-			left, right := x*size.X/out.Rect.Dx(), (x+1)*size.X/out.Rect.Dx()
+			left := x * size.X / out.Rect.Dx()
+			right := (x + 1) * size.X / out.Rect.Dx()
 			var r, g, b, n int
 			for v := top; v < below; v++ {
 				for at := in.PixOffset(left, v); at < in.PixOffset(right, v); at += 4 {
-					r, g, b, n = r+int(in.Pix[at]), g+int(in.Pix[at+1]), b+int(in.Pix[at+2]), n+1
+					r = r + int(in.Pix[at])
+					g = g + int(in.Pix[at+1])
+					b = b + int(in.Pix[at+2])
+					n = n + 1
 				}
 			}
 			out.SetRGBA(x, y, color.RGBA{byte(r / n), byte(g / n), byte(b / n), 255}) //nolint:gosec // means of bytes
@@ -76,7 +81,8 @@ func diffRatio(golden, actual *image.RGBA) float64 {
 		}
 		return false
 	}
-	n, size := 0, actual.Bounds().Size()
+	n := 0
+	size := actual.Bounds().Size()
 	for y := range size.Y {
 		for x := range size.X {
 			if !near(x, y) {
@@ -178,7 +184,8 @@ func writeGolden(t testing.TB, path string, img *image.RGBA) {
 }
 
 func TestDiffRatio(t *testing.T) {
-	a, b := image.NewRGBA(image.Rect(0, 0, 100, 100)), image.NewRGBA(image.Rect(0, 0, 100, 100))
+	a := image.NewRGBA(image.Rect(0, 0, 100, 100))
+	b := image.NewRGBA(image.Rect(0, 0, 100, 100))
 	for y := 40; y < 50; y++ {
 		for x := 40; x < 50; x++ {
 			b.SetRGBA(x, y, color.RGBA{200, 200, 200, 255})

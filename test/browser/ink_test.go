@@ -25,7 +25,10 @@ func (srv *testServer) privateStrokes(token string) (strokes []ink.Stroke) {
 	if err != nil {
 		srv.t.Fatal(err)
 	}
-	defer func() { _, _ = resp.Body.Close(), ws.Close() }()
+	defer func() {
+		_ = resp.Body.Close()
+		_ = ws.Close()
+	}()
 	stream := "private_notes/" + srv.meetingID
 	if err := ws.WriteJSON(protocol.Message{
 		Type: protocol.TypeHello, Version: protocol.Version, ClientID: uuid.NewString(), Program: "test", StreamPositions: []protocol.Position{{Stream: stream}},
@@ -90,7 +93,9 @@ func (b *browserTab) sendPalmTouch(kind input.DispatchTouchEventType, at ...poin
 	b.t.Helper()
 	points := []*input.TouchPoint{}
 	for i, p := range at {
-		id, wide, high := float64(i), 46.0, 31.0
+		id := float64(i)
+		wide := 46.0
+		high := 31.0
 		points = append(points, &input.TouchPoint{X: p.x, Y: p.y, ID: &id, RadiusX: &wide, RadiusY: &high})
 	}
 	callCDP(b, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: kind, TouchPoints: points})
@@ -125,7 +130,8 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 	b.waitUntilScreenIsStable()
 	b.tapAndExpect(button("reader.pen"), button("ink.read"))
 	token := h.signInOverAPI(writer)
-	left, right := float64(b.width)*0.15, float64(b.width)*0.5
+	left := float64(b.width) * 0.15
+	right := float64(b.width) * 0.5
 	line := func(y float64) [2]point { return [2]point{{left, y}, {right, y + 20}} }
 	has := func(what string, want int) {
 		t.Helper()
@@ -247,7 +253,8 @@ func TestStrokeKeepsItsLookWhenThePenLifts(t *testing.T) {
 		eval[int](b, `resetWork()`)
 		b.write(points, top)
 		b.waitUntilScreenIsStable()
-		live, work := b.screenshot(), eval[workCounts](b, `work`)
+		live := b.screenshot()
+		work := eval[workCounts](b, `work`)
 		b.saveScreenshot("live-" + tool)
 		b.sendPenEvent(input.DispatchMouseEventTypeMouseReleased, b.handwritingPoint(points, top), 0)
 		b.waitFor("the browser's canvas is hidden", func() bool { return !b.isVisible("#live-strokes canvas") })
@@ -255,7 +262,8 @@ func TestStrokeKeepsItsLookWhenThePenLifts(t *testing.T) {
 		saved := b.screenshot()
 		b.saveScreenshot("saved-" + tool)
 		area := image.Rect(0, int((top-45)*b.scale), int(float64(b.width)*0.7*b.scale), int((top+90)*b.scale))
-		inked, moved := countChangedPixels(clean, saved, area, 48), countChangedPixels(live, saved, area, 112)
+		inked := countChangedPixels(clean, saved, area, 48)
+		moved := countChangedPixels(live, saved, area, 112)
 		t.Logf("%s: %d of %d pixels change at the lift; %d frames of Fyne", tool, moved, inked, work.Frames)
 		if inked < 5000 || moved > inked/100 || work.Frames > 6 {
 			t.Errorf("%s: the stroke changes at the lift, or is not drawn by the browser", tool)

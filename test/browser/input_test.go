@@ -72,7 +72,8 @@ func (b *browserTab) touchPaths(interval time.Duration, paths ...[]point) {
 			case 0:
 				e.Type = input.DispatchTouchEventTypeTouchStart
 			case len(path):
-				e.Type, e.TouchPoints = input.DispatchTouchEventTypeTouchEnd, e.TouchPoints[:0]
+				e.Type = input.DispatchTouchEventTypeTouchEnd
+				e.TouchPoints = e.TouchPoints[:0]
 			}
 			events = append(events, e)
 			steps = append(append(steps, pointerSteps(e.Type, at)...), map[string]any{"type": "pause", "duration": interval.Milliseconds()})
@@ -96,7 +97,8 @@ type (
 
 // observe is a protocol logger for chromedp.WithDebugf.
 func (c *touchCounter) observe(format string, args ...any) {
-	if message, ok := args[0].([]byte); ok && strings.HasPrefix(format, "->") && bytes.Contains(message, []byte(input.DispatchTouchEvent.Method)) {
+	message, ok := args[0].([]byte)
+	if ok && strings.HasPrefix(format, "->") && bytes.Contains(message, []byte(input.DispatchTouchEvent.Method)) {
 		c.Add(1)
 	}
 }
@@ -104,7 +106,8 @@ func (c *touchCounter) observe(format string, args ...any) {
 // dispatchTouches sends events to Chromium without waiting for the page in between. They carry timestamps, so a
 // gesture's speed does not depend on the machine's load.
 func dispatchTouches(ctx context.Context, interval time.Duration, events []input.DispatchTouchEventParams) (err error) {
-	results, began := make(chan error, len(events)), time.Now()
+	results := make(chan error, len(events))
+	began := time.Now()
 	written, _ := ctx.Value(touchCounterKey{}).(*touchCounter)
 	for i, e := range events {
 		e.Timestamp = input.TimeSinceEpoch(began.Add(time.Duration(i)*interval).UnixMicro()) / 1e6

@@ -46,11 +46,15 @@ func (b *browserTab) recognisePage(img image.Image, refPages referencePages) (in
 	// Compare only the upper part of the page, because a button may cover the bottom.
 	part := rect{in.x, in.y, in.w, min(in.h, float64(b.height)*0.78-in.y)}
 	screen := newIntegralImage(img)
-	best, least, second := 0, 255.0, 255.0
+	best := 0
+	least := 255.0
+	second := 255.0
 	for n, picture := range refPages {
 		switch d := b.pageImageDifference(screen, picture, in, part); {
 		case d < least:
-			best, least, second = n, d, least
+			best = n
+			second = least
+			least = d
 		case d < second:
 			second = d
 		}
@@ -97,7 +101,8 @@ func (b *browserTab) followPresenter(refPages referencePages, pageNumber int) {
 			if c != checkIn && b.hasControl(checkIn) { // the page appeared, with both buttons, after the first was looked for
 				break
 			}
-			if b.tap(at.x+at.w/2, at.y+at.h/2); c == checkIn {
+			b.tap(at.x+at.w/2, at.y+at.h/2)
+			if c == checkIn {
 				b.waitUntilCheckedIn()
 				ways = ways[1:]
 			} else {
@@ -147,7 +152,8 @@ func (b *browserTab) choosePerson(p person) {
 	}
 	b.waitFor("the name is in the field", func() bool { return eval[string](b, textBox("signin.search_name").element()+`.value`) == p.Name })
 	b.saveScreenshot("name")
-	shared, pin := button("signin.shared"), textBox("a11y.pin")
+	shared := button("signin.shared")
+	pin := textBox("a11y.pin")
 	b.tapAndExpect(control{"button", p.Name}, shared, pin) // a device is asked only once whether it is shared
 	if b.hasControl(shared) {
 		b.tapAndExpect(shared, pin)
@@ -269,7 +275,8 @@ func TestTouchScrollsLists(t *testing.T) {
 			x := float64(b.width) / 2
 			b.drag(12, [2]point{{x, float64(b.height) * 0.8}, {x, float64(b.height) * 0.4}})
 			b.waitFor("the list has moved", func() bool { return changedPixelRatio(before, b.screenshot()) > 0.02 })
-			if moved := eval[float64](b, "Math.abs(scrollX)+Math.abs(scrollY)+Math.abs(visualViewport.offsetTop)+Math.abs(visualViewport.scale-1)"); moved != 0 {
+			moved := eval[float64](b, "Math.abs(scrollX)+Math.abs(scrollY)+Math.abs(visualViewport.offsetTop)+Math.abs(visualViewport.scale-1)")
+			if moved != 0 {
 				t.Errorf("the page itself moved: %v", moved)
 			}
 			b.assertNoConsoleErrors()
@@ -280,7 +287,8 @@ func TestTouchScrollsLists(t *testing.T) {
 // changedPixelRatio returns the fraction of pixels in which two images differ.
 func changedPixelRatio(a, b image.Image) float64 {
 	n, all := 0, 0
-	was, is := newIntegralImage(a), newIntegralImage(b)
+	was := newIntegralImage(a)
+	is := newIntegralImage(b)
 	for y := 0; y < a.Bounds().Dy(); y += 4 {
 		for x := 0; x < a.Bounds().Dx(); x += 4 {
 			all++

@@ -178,7 +178,8 @@ func (b *browserTab) setOffline(offline bool) {
 func (s *desktopAndBrowserMeeting) joinAndOpenMeeting() {
 	s.t.Helper()
 	delegates := s.peopleWithRole("delegate")
-	s.portraitTab, s.landscapeTab = newTab(s.t, startBrowser(s.t, s.testServer), portraitTablet), newTab(s.t, startBrowser(s.t, s.testServer), landscapeTablet.lowDPI())
+	s.portraitTab = newTab(s.t, startBrowser(s.t, s.testServer), portraitTablet)
+	s.landscapeTab = newTab(s.t, startBrowser(s.t, s.testServer), landscapeTablet.lowDPI())
 	s.joinByQRLink(s.portraitTab, delegates[0])
 	s.joinByQRLink(s.landscapeTab, delegates[1])
 	s.press(label("home.open_documents"))

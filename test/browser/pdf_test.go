@@ -134,11 +134,16 @@ func TestTabletDownloadsLittleMoreThanThePDFs(t *testing.T) {
 	h.openMeeting()
 	all := h.renderReferencePages()
 	var pdfBytes int64
-	state, delegate, pages, runs := h.meetingState(), h.personWithRole("delegate"), 0, 0
+	state := h.meetingState()
+	delegate := h.personWithRole("delegate")
+	pages := 0
+	runs := 0
 	for item, content := range state.Contents {
 		for _, d := range content.Documents {
 			if v := d.LatestVersion(); state.MaySeeItem(meeting.PersonID(delegate.ID), item) {
-				pdfBytes, pages, runs = pdfBytes+v.Bytes, pages+v.Pages, runs+countTextRuns(v.Pages)
+				pdfBytes = pdfBytes + v.Bytes
+				pages = pages + v.Pages
+				runs = runs + countTextRuns(v.Pages)
 			}
 		}
 	}

@@ -123,7 +123,8 @@ func TestLateFontDoesNotFailThePDF(t *testing.T) {
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
 	b.waitFor("the texts, which come last, are cached", func() bool { return b.countStoredKeys("pages", textRunKeyPattern) > 0 })
-	if images := b.countStoredKeys("pages", pageImageKeyPattern); images >= referencePageCount || b.countStoredKeys("pages", checkedPDFKeyPattern) == 0 {
+	images := b.countStoredKeys("pages", pageImageKeyPattern)
+	if images >= referencePageCount || b.countStoredKeys("pages", checkedPDFKeyPattern) == 0 {
 		t.Errorf("the device fetched %d page images instead of the PDF", images)
 	}
 	b.assertNoConsoleErrors()

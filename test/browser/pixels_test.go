@@ -21,8 +21,10 @@ func newIntegralImage(img image.Image) integralImage {
 	size := in.Rect.Size()
 	l := integralImage{size.X, size.Y, make([]float64, (size.X+1)*(size.Y+1))}
 	for y := range size.Y {
-		row, line := 0, in.Pix[y*in.Stride:]
-		above, here := l.sum[y*(l.w+1)+1:], l.sum[(y+1)*(l.w+1)+1:]
+		row := 0
+		line := in.Pix[y*in.Stride:]
+		above := l.sum[y*(l.w+1)+1:]
+		here := l.sum[(y+1)*(l.w+1)+1:]
 		for x := range size.X {
 			row += (19595*int(line[4*x]) + 38470*int(line[4*x+1]) + 7471*int(line[4*x+2]) + 1<<15) >> 16
 			here[x] = above[x] + float64(row)
@@ -33,8 +35,10 @@ func newIntegralImage(img image.Image) integralImage {
 
 // meanAround returns the mean brightness around a position, from 0 to 255.
 func (l integralImage) meanAround(x, y, radius float64) float64 {
-	left, top := max(int(x-radius), 0), max(int(y-radius), 0)
-	right, below := min(int(x+radius)+1, l.w), min(int(y+radius)+1, l.h)
+	left := max(int(x-radius), 0)
+	top := max(int(y-radius), 0)
+	right := min(int(x+radius)+1, l.w)
+	below := min(int(y+radius)+1, l.h)
 	if left >= right || top >= below {
 		return 255
 	}
@@ -75,7 +79,10 @@ func isPrimaryColour(img image.Image, x, y int) bool {
 // page's height divided by its width.
 func (b *browserTab) findPage(img image.Image, aspectRatio float64) (rect, bool) {
 	size := img.Bounds().Size()
-	left, right, top, count := size.X, -1, size.Y, 0
+	left := size.X
+	right := -1
+	top := size.Y
+	count := 0
 	for y := size.Y * 10 / 100; y < size.Y*80/100; y += 2 {
 		first, last := -1, -1
 		for x := 0; x < size.X; x++ {
@@ -89,7 +96,10 @@ func (b *browserTab) findPage(img image.Image, aspectRatio float64) (rect, bool)
 		if first < 0 || last-first < size.X/5 {
 			continue
 		}
-		left, right, top, count = min(left, first), max(right, last), min(top, y), count+1
+		left = min(left, first)
+		right = max(right, last)
+		top = min(top, y)
+		count = count + 1
 	}
 	if count < size.Y/10 {
 		return rect{}, false
@@ -110,11 +120,14 @@ func (b *browserTab) pageImageDifference(screen, page integralImage, pageRect, c
 		steps = 40
 		reach = 4.0 // CSS pixels
 	)
-	sum, n := 0.0, 0
+	sum := 0.0
+	n := 0
 	for j := range steps {
 		for i := range steps {
-			x, y := comparedRect.x+comparedRect.w*(float64(i)+0.5)/steps, comparedRect.y+comparedRect.h*(float64(j)+0.5)/steps
-			u, v := (x-pageRect.x)/pageRect.w, (y-pageRect.y)/pageRect.h
+			x := comparedRect.x + comparedRect.w*(float64(i)+0.5)/steps
+			y := comparedRect.y + comparedRect.h*(float64(j)+0.5)/steps
+			u := (x - pageRect.x) / pageRect.w
+			v := (y - pageRect.y) / pageRect.h
 			if u < 0.02 || v < 0.02 || u > 0.98 || v > 0.98 {
 				continue
 			}
@@ -132,7 +145,9 @@ func (b *browserTab) pageImageDifference(screen, page integralImage, pageRect, c
 // are thin.
 func (b *browserTab) findPrimaryButton(img image.Image) (point, bool) {
 	size := img.Bounds().Size()
-	best, at, thick := 0, image.Point{}, int(8*b.scale)
+	best := 0
+	at := image.Point{}
+	thick := int(8 * b.scale)
 	for y := 0; y < size.Y; y += 4 {
 		run := 0
 		for x := 0; x < size.X; x++ {
@@ -140,8 +155,10 @@ func (b *browserTab) findPrimaryButton(img image.Image) (point, bool) {
 				run = 0
 				continue
 			}
-			if run++; run > best {
-				best, at = run, image.Pt(x-run/2, y)
+			run++
+			if run > best {
+				best = run
+				at = image.Pt(x-run/2, y)
 			}
 		}
 	}

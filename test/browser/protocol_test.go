@@ -19,7 +19,8 @@ func (s buildOverlay) bumpProtocolVersion(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	was, is := "const Version = "+strconv.Itoa(protocol.Version)+"\n", "const Version = "+strconv.Itoa(protocol.Version+1)+"\n"
+	was := "const Version = " + strconv.Itoa(protocol.Version) + "\n"
+	is := "const Version = " + strconv.Itoa(protocol.Version+1) + "\n"
 	if !strings.Contains(string(text), was) {
 		t.Fatalf("protocol.go has no %q", was)
 	}
@@ -52,7 +53,9 @@ func TestProtocolChangeReloadsClient(t *testing.T) {
 	later.bumpProtocolVersion(t)
 	later.useWebClient(t, later.buildWebClient(t))
 	program := later.buildServer(t)
-	before, old, loads := b.clientCacheNames(), b.clientURL(), b.countPageLoads()
+	before := b.clientCacheNames()
+	old := b.clientURL()
+	loads := b.countPageLoads()
 	h.replaceServer(b, all, 2, program)
 	h.waitCommandSent(b, all, 2)
 	if n := loads.Load(); n != 1 {
@@ -63,7 +66,8 @@ func TestProtocolChangeReloadsClient(t *testing.T) {
 	b.waitForPage(all, 2)
 
 	eval[int](b, `sessionStorage.removeItem("phonghop-reload-time"), 0`) // simulate a minute passing: a page reloads at most once a minute
-	since, middle := b.clientCacheNames(), b.clientURL()
+	since := b.clientCacheNames()
+	middle := b.clientURL()
 	h.replaceServer(b, all, 3, first)
 	h.waitCommandSent(b, all, 3)
 	if is := b.clientURL(); is != old {

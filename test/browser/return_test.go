@@ -33,7 +33,8 @@ func TestBookmarkBackAndReturnOnSharedDevice(t *testing.T) {
 	h := startServer(t)
 	h.signInChair()
 	h.openMeeting()
-	pages, profile := h.renderReferencePages(), t.TempDir()
+	pages := h.renderReferencePages()
+	profile := t.TempDir()
 	agenda := "/meeting/" + h.meetingID
 	document := agenda + "/item/" + string(h.item) + "/document/" + string(h.presentedPage.Document) + "/page/"
 	visit := func() (b *browserTab, closeBrowser func()) {
@@ -71,7 +72,8 @@ func TestBookmarkBackAndReturnOnSharedDevice(t *testing.T) {
 	b.goBack()
 	b.waitForAddress(agenda)
 	const readable = `d => /PNG|PDF-/.test(new TextDecoder().decode(d.slice(0, 44))) || new TextDecoder().decode(d).includes("Phiên họp thường kỳ")`
-	if n := b.countInDB("pages", "getAll", readable) + b.countInDB("small", "getAll", readable); n > 0 || b.countStoredKeys("pages", ".") == 0 {
+	n := b.countInDB("pages", "getAll", readable) + b.countInDB("small", "getAll", readable)
+	if n > 0 || b.countStoredKeys("pages", ".") == 0 {
 		t.Errorf("%d stored files are readable, or none is stored", n)
 	}
 	b.assertNoConsoleErrors()

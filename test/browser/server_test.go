@@ -150,7 +150,8 @@ func (srv *testServer) serve(program string, extraArgs []string) {
 		srv.t.Fatal(err)
 	}
 	srv.pid = cmd.Process.Pid
-	port, ended := make(chan string, 1), make(chan struct{})
+	port := make(chan string, 1)
+	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
 		var output bytes.Buffer

@@ -65,7 +65,8 @@ func TestReaderOfTheStartIsNotLockedAtTheHandOver(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
 	h.signInChair()
-	b, member := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI()), h.personWithRole("delegate")
+	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
+	member := h.personWithRole("delegate")
 	b.addInitScript(holdProgramScript + ";" + sleepScript)
 	b.navigate(h.proxyURL + "/")
 	b.signInOnPages(member, member.PIN, "personal")
@@ -89,7 +90,8 @@ func TestReloadsDoNotLiftTheIdleLock(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
 	h.signInChair()
-	b, member := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI()), h.personWithRole("delegate")
+	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
+	member := h.personWithRole("delegate")
 	b.addInitScript(holdProgramScript + ";" + sleepScript + `;{
 		const Socket = WebSocket; // without a socket, the client gets no roster and cannot lock
 		if (!sessionStorage.getItem("test-socket")) window.WebSocket = class extends Socket { send() {} };
@@ -113,7 +115,8 @@ func TestIPadThatStartsAfterTheIdleTimeoutIsLocked(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
 	h.signInChair()
-	b, member := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI()), h.personWithRole("delegate")
+	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
+	member := h.personWithRole("delegate")
 	b.addInitScript(holdProgramScript + ";" + sleepScript)
 	b.navigate(h.proxyURL + "/")
 	b.signInOnPages(member, member.PIN, "personal")
@@ -170,7 +173,8 @@ func TestErasedFileLeavesEveryScreen(t *testing.T) {
 	h.signInChair()
 	h.openMeeting()
 	members := h.peopleWithRole("delegate")
-	start, client := h.waitInHTML(t, landscapeTablet.lowDPI(), members[0]), newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
+	start := h.waitInHTML(t, landscapeTablet.lowDPI(), members[0])
+	client := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
 	start.waitForSheet(1)
 	client.visit(h.proxyURL + "/")
 	client.signIn(members[1])
@@ -181,7 +185,8 @@ func TestErasedFileLeavesEveryScreen(t *testing.T) {
 		h.call("PUT", "/v1/erasures/"+doc.LatestVersion().Hash, protocol.EraseFileRequest{Reason: "Tải nhầm", Places: 9}, nil)
 	})
 	const erased = "Tệp đã bị xóa vĩnh viễn"
-	if start.waitForHTML(".paper", erased); eval[bool](start, `!!`+inPages(".sheet")) {
+	start.waitForHTML(".paper", erased)
+	if eval[bool](start, `!!`+inPages(".sheet")) {
 		t.Error("the start shows the erased page")
 	}
 	client.waitFor("the reader says that the file was erased", func() bool { return strings.Contains(client.text("#mirror"), erased) })

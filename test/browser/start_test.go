@@ -76,7 +76,8 @@ func TestMemberFollowsInHTMLUntilTheClientTakesOver(t *testing.T) {
 	h := startServer(t)
 	h.signInChair()
 	h.openMeeting()
-	all, member := h.renderReferencePages(), h.personWithRole("delegate")
+	all := h.renderReferencePages()
+	member := h.personWithRole("delegate")
 	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
 	b.addInitScript(holdProgramScript)
 	b.navigate(h.proxyURL + "/")
@@ -241,7 +242,8 @@ func (srv *testServer) startReadingInHTML(t *testing.T, usage string) *browserTa
 	srv.signInChair()
 	srv.openMeeting()
 	srv.markAllPresent()
-	b, member := newTab(t, startBrowser(t, srv), landscapeTablet.lowDPI()), srv.personWithRole("delegate")
+	b := newTab(t, startBrowser(t, srv), landscapeTablet.lowDPI())
+	member := srv.personWithRole("delegate")
 	b.addInitScript(holdProgramScript)
 	b.navigate(srv.proxyURL + "/")
 	b.signInOnPages(member, member.PIN, usage)
@@ -346,7 +348,8 @@ func TestStartRecoversFromALostRequestAndAnError(t *testing.T) {
 func TestFirstTabLearnsThatTheDeviceIsShared(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
-	browser, member := startBrowser(t, h), h.personWithRole("delegate")
+	browser := startBrowser(t, h)
+	member := h.personWithRole("delegate")
 	first := newTab(t, browser, phone.lowDPI())
 	first.addInitScript(holdProgramScript)
 	first.navigate(h.proxyURL + "/")
@@ -366,7 +369,8 @@ func TestStartShowsASmallImageBeforeTheSharpOne(t *testing.T) {
 	h := startServer(t)
 	h.signInChair()
 	h.openMeeting()
-	b, member := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI()), h.personWithRole("delegate")
+	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
+	member := h.personWithRole("delegate")
 	b.addInitScript(holdProgramScript + `;{
 		const decode = HTMLImageElement.prototype.decode, released = new Promise(resolve => { window.releaseSharp = resolve });
 		HTMLImageElement.prototype.decode = function () { return released.then(() => decode.call(this)) };
@@ -395,7 +399,8 @@ func TestStartShowsASmallImageBeforeTheSharpOne(t *testing.T) {
 func TestClientKeepsTheSignInAfterALostRequest(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
-	b, member := newTab(t, startBrowser(t, h), phone.lowDPI()), h.personWithRole("delegate")
+	b := newTab(t, startBrowser(t, h), phone.lowDPI())
+	member := h.personWithRole("delegate")
 	b.addInitScript(holdProgramScript + `;{
 		const real = fetch;
 		window.fetch = (to, o) => String(to).endsWith("/v1/me") && !window.isLost ? (window.isLost = true, Promise.reject(new TypeError())) : real(to, o);
@@ -440,7 +445,8 @@ func TestStartDoesNotFollowAnotherMeetingThanTheLinkedOne(t *testing.T) {
 	h := startServer(t)
 	h.signInChair()
 	h.openMeeting()
-	b, member := newTab(t, startBrowser(t, h), phone.lowDPI()), h.personWithRole("delegate")
+	b := newTab(t, startBrowser(t, h), phone.lowDPI())
+	member := h.personWithRole("delegate")
 	b.addInitScript(holdProgramScript)
 	b.navigate(h.proxyURL + "/?open=another")
 	b.signInOnPages(member, member.PIN, "personal")
@@ -454,7 +460,8 @@ func TestStartLocksWithoutANetwork(t *testing.T) {
 	h := startServer(t)
 	h.signInChair()
 	h.openMeeting()
-	b, member := newTab(t, startBrowser(t, h), phone.lowDPI()), h.personWithRole("delegate")
+	b := newTab(t, startBrowser(t, h), phone.lowDPI())
+	member := h.personWithRole("delegate")
 	b.addInitScript(holdProgramScript + `;{
 		const get = Headers.prototype.get; // as at Level 2 outside a sitting
 		Headers.prototype.get = function (name) { return name === "X-Phonghop-Idle-Limit" ? "300" : get.call(this, name) };

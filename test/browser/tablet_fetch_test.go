@@ -50,7 +50,8 @@ func (tb *tabletBench) startLargePackServer(b *testing.B, binDir string) *testSe
 		srv.signInAs("secretary")
 		items := srv.removeDocuments()
 		for _, d := range largePack {
-			file, err := tb.files[d.ID], error(nil)
+			file := tb.files[d.ID]
+			err := error(nil)
 			if file == nil {
 				file, err = d.PDF()
 			}
@@ -190,7 +191,8 @@ func (tb *tabletBench) measureUpload(b *testing.B, binDir string) {
 		uploads = append(uploads, float64(time.Since(from).Milliseconds()))
 		srv.waitUntilServerIsIdle()
 	}
-	results, reference := tb.table(serverTable), median(references)
+	results := tb.table(serverTable)
+	reference := median(references)
 	results.set(rowFirstUpload, ours, uploads[0])
 	results.set(rowFirstUpload, pdftotext, reference)
 	results.set(rowUpload, ours, median(uploads[1:]))

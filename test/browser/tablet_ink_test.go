@@ -66,7 +66,8 @@ const (
 // handwritingPoint returns point i of looped lines that begin at the left of a screen.
 func (b *browserTab) handwritingPoint(i int, top float64) point {
 	const pointsPerLine = 360
-	line, along := i/pointsPerLine, float64(i%pointsPerLine)
+	line := i / pointsPerLine
+	along := float64(i % pointsPerLine)
 	if line%2 == 1 {
 		along = pointsPerLine - along
 	}
@@ -78,9 +79,11 @@ func (b *browserTab) handwritingPoint(i int, top float64) point {
 func (b *browserTab) write(points int, top float64) (sent []time.Time) {
 	b.t.Helper()
 	b.sendPenEvent(input.DispatchMouseEventTypeMousePressed, b.handwritingPoint(0, top), 0.5)
-	results, began := make(chan error, points), time.Now()
+	results := make(chan error, points)
+	began := time.Now()
 	for i := range points {
-		at, due := b.handwritingPoint(i+1, top), began.Add(time.Duration(i+1)*penInterval)
+		at := b.handwritingPoint(i+1, top)
+		due := began.Add(time.Duration(i+1) * penInterval)
 		time.Sleep(time.Until(due))
 		started := make(chan struct{})
 		go func() {
@@ -126,7 +129,8 @@ func (srv *testServer) annotate(pageNumber, count int) {
 	srv.t.Helper()
 	columns := int(math.Sqrt(float64(count)))
 	for i := range count {
-		x, y := 40+500*float64(i%columns)/float64(columns), 40+740*float64(i)/float64(count)
+		x := 40 + 500*float64(i%columns)/float64(columns)
+		y := 40 + 740*float64(i)/float64(count)
 		var points []ink.Point
 		for j := range 24 {
 			turn := float64(j)/2 + float64(i)
@@ -174,7 +178,8 @@ func (r *readerBench) measurePinch(name string) values {
 
 // measureInk measures writing, and pages with the chair's strokes. Page 1 stays clean until the writing.
 func measureInk(tb *tabletBench, b *testing.B, binDir string) {
-	srv, name := startSampleForBench(b, binDir), devicesFlag.selected[0]
+	srv := startSampleForBench(b, binDir)
+	name := devicesFlag.selected[0]
 	for pageNumber, count := range map[int]int{2: 200, 3: 2000, 4: 200} {
 		srv.annotate(pageNumber, count)
 	}
@@ -189,7 +194,8 @@ func measureInk(tb *tabletBench, b *testing.B, binDir string) {
 	before := residentMB(b, r.rendererPID)
 	for i, slowdown := range slowdowns() {
 		r.throttle(slowdown)
-		results, clean := r.deviceTable(name, slowdown), r.measurePinch("pinch-clean")
+		results := r.deviceTable(name, slowdown)
+		clean := r.measurePinch("pinch-clean")
 		present(2)
 		results.set(rowPinchFew, cleanPage, clean...)
 		r.report(rowPinchFew, r.measurePinch("pinch-200")...)
@@ -206,7 +212,8 @@ func measureInk(tb *tabletBench, b *testing.B, binDir string) {
 		present(1)
 	}
 	for _, s := range []subject{ours, bareCanvas} {
-		if r.subject = s; s == bareCanvas {
+		r.subject = s
+		if s == bareCanvas {
 			r.throttle(1)
 			r.navigate(srv.proxyURL + "/join") // getCoalescedEvents needs a secure context
 			eval[int](r.browserTab, bareCanvasScript)

@@ -144,7 +144,8 @@ func (srv *testServer) removeAllDocuments() {
 	srv.call("GET", "/v1/meetings", nil, &all)
 	defer func(id string) { srv.meetingID = id }(srv.meetingID)
 	for _, m := range all.Meetings {
-		if srv.meetingID = m.ID; m.Phase == string(meeting.Closed) {
+		srv.meetingID = m.ID
+		if m.Phase == string(meeting.Closed) {
 			continue
 		}
 		for item, content := range srv.meetingState().Contents {
@@ -157,7 +158,8 @@ func (srv *testServer) removeAllDocuments() {
 
 // growMeeting adds members, each with another name and position, until the meeting has size participants.
 func (srv *testServer) growMeeting(size int) {
-	family, middle := []string{"Nguyễn", "Trần", "Lê", "Phạm", "Hoàng", "Võ", "Đặng"}, []string{"Văn", "Thị", "Hữu", "Thị Ngọc", "Quốc", "Minh", "Thanh", "Đức"}
+	family := []string{"Nguyễn", "Trần", "Lê", "Phạm", "Hoàng", "Võ", "Đặng"}
+	middle := []string{"Văn", "Thị", "Hữu", "Thị Ngọc", "Quốc", "Minh", "Thanh", "Đức"}
 	given := []string{"Ánh", "Bảo", "Cường", "Dũng", "Hưởng", "Khôi", "Liên", "Nguyệt", "Phương", "Thắng", "Yến"}
 	for n := len(srv.meetingState().People); n < size; n++ {
 		p := roster.Person{ID: roster.PersonID(fmt.Sprint("member-", n)), Order: 500, Position: fmt.Sprint("Chủ tịch Ủy ban nhân dân phường ", n),

@@ -71,7 +71,8 @@ func (m *meter) onMeterEvent(e any) {
 	case *network.EventRequestWillBeSent:
 		if parts := strings.SplitN(e.Request.URL, "/", 4); strings.Contains(e.Request.URL, "/documents/") {
 			r := documentRequest{path: "/" + parts[3], byteRange: rangeHeader(e.Request.Headers)}
-			m.requests, m.pending[e.RequestID] = append(m.requests, r), true
+			m.requests = append(m.requests, r)
+			m.pending[e.RequestID] = true
 		}
 	case *network.EventLoadingFinished:
 		delete(m.pending, e.RequestID)
@@ -82,7 +83,8 @@ func (m *meter) onMeterEvent(e any) {
 			_, _ = chromedp.Call(m.ctx, page.ScreencastFrameAck, page.ScreencastFrameAckParams{SessionID: e.SessionID})
 		}()
 		if hash := hashFrameMiddle(e.Data); hash != m.frameHash {
-			m.frameHash, m.lastChange = hash, time.UnixMicro(int64(float64(e.Metadata.Timestamp)*1e6))
+			m.frameHash = hash
+			m.lastChange = time.UnixMicro(int64(float64(e.Metadata.Timestamp) * 1e6))
 			m.frames = append(m.frames[max(len(m.frames)-maxFrames, 0):], frame{m.lastChange, e.Data})
 		}
 	}
@@ -180,7 +182,8 @@ const settlePeriod = 400 * time.Millisecond
 func (m *meter) settle() {
 	m.t.Helper()
 	for deadline := time.Now().Add(waitTimeout); time.Now().Before(deadline); {
-		from, before := time.Now(), m.demand()
+		from := time.Now()
+		before := m.demand()
 		time.Sleep(settlePeriod)
 		if _, pending := m.traffic(); m.demand()-before < settlePeriod/10 && pending == 0 && m.changedAt().Before(from) {
 			return
@@ -213,7 +216,8 @@ func (m *meter) record(do func()) recording {
 		do()
 	})
 	r := newRecording(events, markedAt)
-	if r.slowdown = m.slowdown; len(r.tasks) == 0 {
+	r.slowdown = m.slowdown
+	if len(r.tasks) == 0 {
 		m.t.Fatal("the trace has no tasks of the tab")
 	}
 	return r
@@ -223,7 +227,8 @@ func (m *meter) record(do func()) recording {
 func newRecording(events []traceEvent, markedAt float64) (r recording) {
 	for _, e := range events {
 		if e.Name == eventTimeStamp {
-			r.main, r.epochShift = e.thread, markedAt-e.TimestampMicros
+			r.main = e.thread
+			r.epochShift = markedAt - e.TimestampMicros
 			break
 		}
 	}
@@ -242,7 +247,8 @@ func newRecording(events []traceEvent, markedAt float64) (r recording) {
 // cost returns, in ms, the length of a span, the main thread's CPU time in it, and the CPU time of all threads. Chromium
 // throttles only the main thread, so the time of the others is multiplied by the slowdown.
 func (r recording) cost(s span) values {
-	from, to := float64(s.from.UnixMicro())-r.epochShift, float64(s.to.UnixMicro())-r.epochShift
+	from := float64(s.from.UnixMicro()) - r.epochShift
+	to := float64(s.to.UnixMicro()) - r.epochShift
 	var main, others float64
 	for _, e := range r.tasks {
 		overlap := min(to, e.TimestampMicros+e.DurationMicros) - max(from, e.TimestampMicros)
@@ -279,7 +285,9 @@ func (r recording) longestTaskMillis() (longest float64) {
 }
 
 func TestRecordingCost(t *testing.T) {
-	main, worker, gpu := thread{1, 1}, thread{1, 2}, thread{2, 2}
+	main := thread{1, 1}
+	worker := thread{1, 2}
+	gpu := thread{2, 2}
 	task := func(at thread, from, wall, cpu float64) traceEvent {
 		return traceEvent{thread: at, Name: taskEventNames[0], Phase: "X", TimestampMicros: from, DurationMicros: wall, CPUMicros: cpu}
 	}

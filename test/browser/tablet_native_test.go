@@ -28,7 +28,8 @@ func measureNativeClient(b *testing.B, srv *testServer, binDir string, s subject
 	c := startNativeClient(b, srv, binDir)
 	c.waitForPage(1, true)
 	waitUntilSteady(b, 3*time.Second, 3000, srv.proxy.bytesToClients.Load) // until the pack is downloaded
-	position, backwards := 1, false
+	position := 1
+	backwards := false
 	for range *pagesFlag {
 		check(b, c.PressKeys(b.Context(), map[string]string{kb.ArrowLeft: "Left", kb.ArrowRight: "Right"}[nextKey(&position, &backwards)]))
 		waitUntilSteady(b, 50*time.Millisecond, 25*time.Millisecond, func() time.Duration { return threadDemand(c.Client.PID(), "") })

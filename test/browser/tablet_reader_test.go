@@ -121,7 +121,9 @@ const packQuietPeriod = 2 * time.Second
 // waitForPack waits until the client has requested the text of every page, which it does after the PDFs, and then has
 // made no request for packQuietPeriod.
 func (r *readerBench) waitForPack(documents []fixtures.PackDocument) []documentRequest {
-	count, runs, lastRequest := 0, 0, time.Now()
+	count := 0
+	runs := 0
+	lastRequest := time.Now()
 	for _, d := range documents {
 		runs += countTextRuns(d.Pages)
 	}
@@ -132,7 +134,8 @@ func (r *readerBench) waitForPack(documents []fixtures.PackDocument) []documentR
 			if len(requests)/200 > count/200 {
 				progress("%s has made %d requests, the last for %s", r.subject.title(), len(requests), path.Base(requests[len(requests)-1].path))
 			}
-			count, lastRequest = len(requests), time.Now()
+			count = len(requests)
+			lastRequest = time.Now()
 		}
 		texts := 0
 		for _, request := range requests {
@@ -151,7 +154,8 @@ func (r *readerBench) waitForPack(documents []fixtures.PackDocument) []documentR
 
 // show jumps to a page. Our clients jump because they follow the chair, so they must not have turned a page before.
 func (r *readerBench) show(d fixtures.PackDocument, pageNumber int) {
-	if r.position = pageNumber; r.srv == nil {
+	r.position = pageNumber
+	if r.srv == nil {
 		eval[int](r.browserTab, fmt.Sprintf(`(show(%q, %d), 0)`, d.ID, pageNumber))
 		return
 	}
@@ -191,7 +195,8 @@ func (r *readerBench) recordRow(name string, do func()) recording {
 
 // measureSteps returns the median costs of the steps, until the page is sharp and until the tab is idle.
 func (r *readerBench) measureSteps(name string, do func(i int)) (untilSharp, untilIdle values) {
-	sharp, idle := make([]span, *stepsFlag), make([]span, *stepsFlag)
+	sharp := make([]span, *stepsFlag)
+	idle := make([]span, *stepsFlag)
 	recorded := r.recordRow(name, func() {
 		for i := range sharp {
 			sharp[i], idle[i] = r.step(func() { do(i) })
@@ -252,7 +257,8 @@ func (r *readerBench) measureScanJumps() {
 
 // nextKey returns the key that turns the page, forwards until the end of the document and then backwards.
 func nextKey(position *int, backwards *bool) string {
-	if *backwards = *position == typedDocument.Pages || *backwards && *position > 1; *backwards {
+	*backwards = *position == typedDocument.Pages || *backwards && *position > 1
+	if *backwards {
 		*position--
 		return kb.ArrowLeft
 	}
@@ -307,7 +313,8 @@ func (r *readerBench) turnQuickly(count int) {
 	unseen := 0
 	for range count {
 		from := time.Now()
-		if r.turn(); !r.waitForChange(from, 3*time.Second) {
+		r.turn()
+		if !r.waitForChange(from, 3*time.Second) {
 			unseen++
 		}
 		if unseen > 1+count/50 {
@@ -335,7 +342,8 @@ func (r *readerBench) measureMemoryAndIdle() {
 		r.do("wait", chromedp.Sleep(idlePeriod))
 		idle.to = time.Now()
 	})
-	cost, perMinute := recorded.cost(idle), float64(time.Minute)/float64(idlePeriod)
+	cost := recorded.cost(idle)
+	perMinute := float64(time.Minute) / float64(idlePeriod)
 	r.report(rowIdle, cost[1]*perMinute, cost[2]*perMinute)
 	r.report(rowIdleTimers, float64(recorded.timers)*perMinute)
 	if withMemory {
@@ -364,7 +372,9 @@ func (r *readerBench) measureScrolling() {
 		r.settle()
 	}
 	const movesPerDrag = 10
-	x, bottom, move := float64(r.width)/2, float64(r.height)*0.72, float64(r.height)*0.055
+	x := float64(r.width) / 2
+	bottom := float64(r.height) * 0.72
+	move := float64(r.height) * 0.055
 	drags := int(math.Round(5 * float64(r.width) * math.Sqrt2 / (movesPerDrag * move)))
 	var scrolling span
 	frames := 0

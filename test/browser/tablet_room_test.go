@@ -33,7 +33,8 @@ func measureRoom(b *testing.B, srv *testServer, downloads []documentRequest, s s
 	defer cancel()
 	srv.presentedPage.Document = meeting.DocumentID(typedDocument.ID)
 	srv.presentPage(1)
-	delegates, turned := srv.peopleWithRole("delegate"), make(chan struct{}, roomDevices)
+	delegates := srv.peopleWithRole("delegate")
+	turned := make(chan struct{}, roomDevices)
 	var tokens []string
 	for i := range roomDevices {
 		p := delegates[i%len(delegates)]
@@ -59,7 +60,8 @@ func measureRoom(b *testing.B, srv *testServer, downloads []documentRequest, s s
 	for page, next := 2, from; finished.Load() < roomDevices; time.Sleep(20 * time.Millisecond) {
 		if time.Now().After(next) {
 			delays = append(delays, srv.measureTurnDelay(page, turned))
-			page, next = page%typedDocument.Pages+1, time.Now().Add(roomTurnInterval)
+			page = page%typedDocument.Pages + 1
+			next = time.Now().Add(roomTurnInterval)
 		}
 	}
 	seconds := time.Since(from).Seconds()
@@ -90,7 +92,10 @@ func (srv *testServer) followPresenter(ctx context.Context, token string, turned
 	dialer := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{})), EnableCompression: true}
 	ws, resp, err := dialer.DialContext(ctx, strings.Replace(srv.proxyURL, "https:", "wss:", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + token}})
 	check(srv.t, err)
-	context.AfterFunc(ctx, func() { _, _ = resp.Body.Close(), ws.Close() })
+	context.AfterFunc(ctx, func() {
+		_ = resp.Body.Close()
+		_ = ws.Close()
+	})
 	stream := protocol.ItemStream(srv.meetingID, string(srv.item))
 	check(srv.t, ws.WriteJSON(protocol.Message{
 		Type: protocol.TypeHello, Version: protocol.Version, ClientID: uuid.NewString(), Program: "test",

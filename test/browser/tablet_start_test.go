@@ -41,7 +41,8 @@ func startSampleForBench(b *testing.B, binDir string) *testServer {
 
 // measureFirstVisit reports medians of alternating visits. Only the last visit waits for the client, which takes a minute.
 func measureFirstVisit(tb *tabletBench, b *testing.B, binDir string) {
-	srv, name := startSampleForBench(b, binDir), devicesFlag.selected[0]
+	srv := startSampleForBench(b, binDir)
+	name := devicesFlag.selected[0]
 	for _, slowdown := range slowdowns() {
 		samples := map[subject]map[*row][]float64{ours: {}, scriptFreePages: {}}
 		for i := range *stepsFlag {
@@ -66,7 +67,8 @@ func measureFirstVisit(tb *tabletBench, b *testing.B, binDir string) {
 func visitFirstTime(b *testing.B, srv *testServer, s subject, d device, slowdown float64, waitsForClient bool) (millis map[*row]float64) {
 	browser, end := launchBrowser(b, chromiumPath(b), chromedp.Flag("ignore-certificate-errors-spki-list", srv.spkiHash()))
 	defer end()
-	tab, member := newTab(b, browser, d), srv.personWithRole("delegate")
+	tab := newTab(b, browser, d)
+	member := srv.personWithRole("delegate")
 	callCDP(tab, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: slowdown})
 	time.Sleep(3 * time.Second) // the browser is still starting
 	srv.proxy.setSharedBandwidth(roomBitsPerSecond / roomDevices / 8)
@@ -74,7 +76,8 @@ func visitFirstTime(b *testing.B, srv *testServer, s subject, d device, slowdown
 	from := time.Now()
 	until := func(expression string) float64 {
 		for !eval[bool](tab, `!!(`+expression+`)`) {
-			if time.Sleep(10 * time.Millisecond); time.Since(from) > 2*waitTimeout {
+			time.Sleep(10 * time.Millisecond)
+			if time.Since(from) > 2*waitTimeout {
 				b.Fatalf("timed out waiting for %s", expression)
 			}
 		}
@@ -103,7 +106,8 @@ func (r *readerBench) measureOpenMemory() {
 	time.Sleep(idlePause + idlePeriod)
 	callCDP(r.browserTab, heapprofiler.CollectGarbage, cdp.Empty{})
 	time.Sleep(time.Second) // freed memory is returned in the background
-	tab, gpu := residentMB(r.t, r.rendererPID), residentMB(r.t, r.gpuPID)
+	tab := residentMB(r.t, r.rendererPID)
+	gpu := residentMB(r.t, r.gpuPID)
 	progress("%s at rest: the tab has %.0f MB and the GPU process %.0f MB", r.subject.title(), tab, gpu)
 	r.report(rowOpenMemory, tab+gpu)
 }
@@ -147,12 +151,15 @@ func frameDifference(t testing.TB, a, b []byte) float64 {
 	check(t, err)
 	second, err := png.Decode(bytes.NewReader(b))
 	check(t, err)
-	size, sum, count := first.Bounds().Size(), 0.0, 0.0
+	size := first.Bounds().Size()
+	sum := 0.0
+	count := 0.0
 	for y := size.Y * 25 / 100; y < size.Y*70/100; y++ {
 		for x := size.X * 15 / 100; x < size.X*85/100; x++ {
 			_, one, _ := colourAt(first, x, y)
 			_, other, _ := colourAt(second, x, y)
-			sum, count = sum+math.Abs(float64(one-other)), count+1
+			sum = sum + math.Abs(float64(one-other))
+			count = count + 1
 		}
 	}
 	return sum / count

@@ -87,7 +87,8 @@ func (t *table) set(r *row, s subject, v ...float64) {
 		t.results = map[*row]map[subject]values{}
 	}
 	if t.results[r] == nil {
-		t.results[r], t.measured = map[subject]values{}, append(t.measured, r)
+		t.results[r] = map[subject]values{}
+		t.measured = append(t.measured, r)
 	}
 	t.results[r][s] = v
 	progress("%s; %s; %s: %v", t.title, s.title(), r.label, values(v))
@@ -111,7 +112,8 @@ func (t *table) markdown() string {
 
 // judge returns the ratios of a row, and its target with whether that is met.
 func (t *table) judge(r *row) (ratio values, verdict string) {
-	judged, target := t.results[r][ours], r.target
+	judged := t.results[r][ours]
+	target := r.target
 	if t.isPhone && r.onPhone > 0 {
 		target = r.onPhone
 	}
@@ -122,7 +124,8 @@ func (t *table) judge(r *row) (ratio values, verdict string) {
 				ratio = append(ratio, judged[i]/reference)
 			}
 		}
-		judged, verdict = ratio, verdict+"x "+r.reference.title()
+		judged = ratio
+		verdict = verdict + "x " + r.reference.title()
 	}
 	switch {
 	case !r.hasTarget && ratio != nil:

@@ -99,7 +99,8 @@ func (b *browserTab) moveHand() {
 }
 
 func (b *browserTab) spreadFingers() {
-	from, to := b.flatHandTouchPoints(30), b.flatHandTouchPoints(80)
+	from := b.flatHandTouchPoints(30)
+	to := b.flatHandTouchPoints(80)
 	lines := make([][2]point, len(from))
 	for i := range from {
 		lines[i] = [2]point{from[i], to[i]}

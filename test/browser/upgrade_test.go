@@ -110,7 +110,8 @@ func modifiedWebClient(t *testing.T) (dir string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	built["hash"], built["uncompressed_bytes"] = hex.EncodeToString(sum[:]), len(program)
+	built["hash"] = hex.EncodeToString(sum[:])
+	built["uncompressed_bytes"] = len(program)
 	if description, err = json.Marshal(built); err != nil {
 		t.Fatal(err)
 	}
@@ -226,7 +227,9 @@ func TestServerUpgradeReplacesCachedClient(t *testing.T) {
 	other := buildOverlay{}
 	other.useWebClient(t, modifiedWebClient(t))
 	program := other.buildServer(t)
-	before, old, loads := b.clientCacheNames(), b.clientURL(), b.countPageLoads()
+	before := b.clientCacheNames()
+	old := b.clientURL()
+	loads := b.countPageLoads()
 	if len(before) != 1 {
 		t.Fatalf("unexpected client caches: %v", before)
 	}

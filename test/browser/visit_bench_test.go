@@ -86,7 +86,8 @@ func BenchmarkFirstVisit(b *testing.B) {
 // buildServerWithEmptyClient builds a server whose web client is an empty window.
 func buildServerWithEmptyClient(b *testing.B) (program string) {
 	b.Helper()
-	wasm, folder := filepath.Join(b.TempDir(), "empty.wasm"), b.TempDir()
+	wasm := filepath.Join(b.TempDir(), "empty.wasm")
+	folder := b.TempDir()
 	build := exec.Command("go", "build", "-trimpath", "-tags", "no_emoji,no_metadata", "-ldflags", "-s -w", "-o", wasm, "./testdata/empty") //nolint:gosec // a fixed program
 	build.Env = append(os.Environ(), "GOFLAGS=", "GOWORK=off", "GOOS=js", "GOARCH=wasm")
 	pack := exec.Command("go", "run", "../../packaging/browser", "-quality", "5", wasm, filepath.Join(webClientDir, "wasm_exec.js"), folder) //nolint:gosec // likewise

@@ -35,7 +35,8 @@ func (srv *testServer) newTestVotePlan(electors []person) meeting.VotePlan {
 	if !ok || plan.Poll.Mode == poll.Secret {
 		srv.t.Fatal("no template for an open vote")
 	}
-	plan.Question, plan.Electors = "Thông qua dự thảo Nghị quyết", meeting.NamedElectors
+	plan.Question = "Thông qua dự thảo Nghị quyết"
+	plan.Electors = meeting.NamedElectors
 	for _, p := range electors {
 		plan.Named = append(plan.Named, meeting.PersonID(p.ID))
 	}
@@ -45,7 +46,8 @@ func (srv *testServer) newTestVotePlan(electors []person) meeting.VotePlan {
 // markAllPresent lets the secretary record every participant as present, so that they can vote.
 func (srv *testServer) markAllPresent() {
 	srv.t.Helper()
-	people, token := slices.Collect(maps.Keys(srv.meetingState().People)), srv.sessionToken
+	people := slices.Collect(maps.Keys(srv.meetingState().People))
+	token := srv.sessionToken
 	srv.sessionToken = srv.signInOverAPI(srv.personWithRole("secretary"))
 	srv.sendAsChair(meeting.RecordPresence{People: people, As: attendance.Present})
 	srv.sessionToken = token
@@ -56,7 +58,8 @@ func (srv *testServer) openVote(vote meeting.VoteID, electors []person) {
 	srv.t.Helper()
 	srv.markAllPresent()
 	srv.sendAsChair(meeting.PrepareVote{Item: srv.item, Vote: vote, Plan: srv.newTestVotePlan(electors)}, meeting.PoseVote{Item: srv.item, Vote: vote}, meeting.OpenVote{Item: srv.item, Vote: vote})
-	if v, _ := srv.meetingState().Contents[srv.item].FindVote(vote); v.State != meeting.AcceptingBallots || len(v.Roll.Voters) != len(electors) {
+	v, _ := srv.meetingState().Contents[srv.item].FindVote(vote)
+	if v.State != meeting.AcceptingBallots || len(v.Roll.Voters) != len(electors) {
 		srv.t.Fatalf("the vote is %s, its roll %v", v.State, v.Roll.Voters)
 	}
 }
@@ -85,7 +88,8 @@ func TestDelegatesJoinedByQRLinkCanVote(t *testing.T) {
 	h.signInChair()
 	h.item = h.meetingState().Agenda[0]
 	electors := h.peopleWithRole("delegate")[:2]
-	portraitTab, landscapeTab := newTab(t, startBrowser(t, h), portraitTablet), newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
+	portraitTab := newTab(t, startBrowser(t, h), portraitTablet)
+	landscapeTab := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
 	h.joinByQRLink(portraitTab, electors[0])
 	h.joinByQRLink(landscapeTab, electors[1])
 	h.openMeeting()

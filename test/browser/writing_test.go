@@ -46,11 +46,13 @@ func TestReadingWithAPen(t *testing.T) {
 // midway may be nil.
 func (u penUser) underline(y float64, wantPage int, midway func()) {
 	u.t.Helper()
-	count, palm := len(u.server.privateStrokes(u.token)), point{700, 560}
+	count := len(u.server.privateStrokes(u.token))
+	palm := point{700, 560}
 	u.sendPalmTouch(input.DispatchTouchEventTypeTouchStart, palm)
 	u.sendPalmTouch(input.DispatchTouchEventTypeTouchMove, point{palm.x, palm.y - 30})
 	u.drawLine(point{150, y}, point{550, y}, func(step int) {
-		if u.sendPalmTouch(input.DispatchTouchEventTypeTouchMove, point{palm.x + float64(step)*9, palm.y}); step == 6 && midway != nil {
+		u.sendPalmTouch(input.DispatchTouchEventTypeTouchMove, point{palm.x + float64(step)*9, palm.y})
+		if step == 6 && midway != nil {
 			u.waitFrames()
 			midway()
 		}
@@ -58,7 +60,9 @@ func (u penUser) underline(y float64, wantPage int, midway func()) {
 	u.sendPalmTouch(input.DispatchTouchEventTypeTouchEnd)
 	u.waitFor("the stroke is saved", func() bool { return len(u.server.privateStrokes(u.token)) > count })
 	all := u.server.privateStrokes(u.token)[count:]
-	if s, b := all[0], all[0].Bounds(); len(all) != 1 || s.Page != wantPage || b.MaxY-b.MinY > 4 || b.MaxX-b.MinX < 200 || !ink.HasPressure(s.Ink) {
+	s := all[0]
+	b := all[0].Bounds()
+	if len(all) != 1 || s.Page != wantPage || b.MaxY-b.MinY > 4 || b.MaxX-b.MinX < 200 || !ink.HasPressure(s.Ink) {
 		u.t.Fatalf("got %v at %v, want one whole level line with pressure on page %d", all, b, wantPage)
 	}
 }
@@ -109,7 +113,8 @@ func (u penUser) checkUndoReturnsToItsPage() {
 
 // The hand touches the page with a small part first. The finger must not be taken for the second one of a pinch.
 func (u penUser) checkFingerTapsBesideAHandThatGrew() {
-	page, redo := u.waitForPage(u.pages, 3), u.waitForControl(button("ink.redo"))
+	page := u.waitForPage(u.pages, 3)
+	redo := u.waitForControl(button("ink.redo"))
 	time.Sleep(500 * time.Millisecond) // a touch just after the pen is a palm at once
 	// In the margin, because on a busy machine the first touch lasts long enough to select a word, which moves the toast.
 	hand := &input.TouchPoint{X: page.x + page.w/25, Y: 620, ID: new(0.0), RadiusX: new(10.0), RadiusY: new(10.0)}
@@ -119,7 +124,9 @@ func (u penUser) checkFingerTapsBesideAHandThatGrew() {
 		u.waitFrames()
 	}
 	touch(input.DispatchTouchEventTypeTouchStart, hand)
-	hand.X, hand.RadiusX, hand.RadiusY = hand.X+2, new(46.0), new(46.0)
+	hand.X = hand.X + 2
+	hand.RadiusX = new(46.0)
+	hand.RadiusY = new(46.0)
 	touch(input.DispatchTouchEventTypeTouchMove, hand)
 	touch(input.DispatchTouchEventTypeTouchStart, hand, finger)
 	touch(input.DispatchTouchEventTypeTouchEnd, finger)

@@ -39,7 +39,8 @@ func FindPrimaryButton(img *image.RGBA) (at image.Point, ok bool) {
 	best := minButtonHeight - 1
 	for r, a := range areas {
 		if a.rowCount > best {
-			best, ok = a.rowCount, true
+			best = a.rowCount
+			ok = true
 			at = image.Pt((r.from+r.to)/2, (a.first+a.last)/2)
 		}
 	}

@@ -9,7 +9,8 @@ import (
 func (s *Screen) SetClipboard(ctx context.Context, text string) error {
 	// xclip leaves a child process that serves the text until the clipboard changes or the screen closes.
 	cmd := command(ctx, "xclip", "-selection", "clipboard")
-	cmd.Env, cmd.Stdin = s.Env(), strings.NewReader(text)
+	cmd.Env = s.Env()
+	cmd.Stdin = strings.NewReader(text)
 	return cmd.Run()
 }
 

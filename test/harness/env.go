@@ -134,7 +134,8 @@ func (h *Env) chooseAddress(ctx context.Context, listenAddr string, announce boo
 	if err != nil {
 		return err
 	}
-	h.listenAddr, h.advertiseMDNS = net.JoinHostPort(host, port), announce
+	h.listenAddr = net.JoinHostPort(host, port)
+	h.advertiseMDNS = announce
 	number, err := strconv.ParseUint(port, 10, 16)
 	if err != nil {
 		return err

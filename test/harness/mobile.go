@@ -48,7 +48,8 @@ func (w *Window) Resize(ctx context.Context, width, height int) error {
 		elements, _ := w.Elements(ctx) // none while the client is starting
 		var right, bottom int
 		for _, e := range elements {
-			right, bottom = max(right, e.X+e.W), max(bottom, e.Y+e.H)
+			right = max(right, e.X+e.W)
+			bottom = max(bottom, e.Y+e.H)
 		}
 		return right == width && bottom == height, nil
 	})

@@ -42,7 +42,9 @@ func (h *Env) Start(name, path string, args, env []string) (*Process, error) {
 	}
 	// Use a context that is never cancelled, because StopAll must stop the processes in a fixed order.
 	p.cmd = command(context.Background(), path, args...)
-	p.cmd.Env, p.cmd.Stdout, p.cmd.Stderr = env, out, out
+	p.cmd.Env = env
+	p.cmd.Stdout = out
+	p.cmd.Stderr = out
 	err = p.cmd.Start()
 	if err = errors.Join(err, out.Close()); err != nil {
 		return nil, fmt.Errorf("start %s: %w", name, err)

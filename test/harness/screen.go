@@ -67,7 +67,8 @@ func (h *Env) NewScreen(ctx context.Context, spec WindowSpec) (*Screen, error) {
 	if err != nil {
 		return nil, err
 	}
-	config, rules := filepath.Join(h.Dir, spec.Name+".openbox.xml"), openboxConfig
+	config := filepath.Join(h.Dir, spec.Name+".openbox.xml")
+	rules := openboxConfig
 	if spec.Mobile {
 		rules = strings.Replace(rules, "<maximized>yes</maximized>", `<position force="yes"><x>0</x><y>0</y></position>`, 1)
 	}

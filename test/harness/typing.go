@@ -63,9 +63,11 @@ func (h *Env) startInputMethod(ctx context.Context, sc *Screen, k InputMethod) (
 	if err != nil {
 		return nil, err
 	}
-	program, args := "ibus-daemon", []string{"--xim", "--panel=disable", "--config=disable"}
+	program := "ibus-daemon"
+	args := []string{"--xim", "--panel=disable", "--config=disable"}
 	if k == Fcitx {
-		program, args = "fcitx5", []string{"--disable=wayland,waylandim,notifications,notificationitem,kimpanel"}
+		program = "fcitx5"
+		args = []string{"--disable=wayland,waylandim,notifications,notificationitem,kimpanel"}
 	}
 	if _, err := h.Start("input method of "+sc.Spec.Name, program, args, env); err != nil {
 		return nil, err
@@ -112,7 +114,8 @@ func (h *Env) startSessionBus(ctx context.Context, name string, env []string) ([
 	}
 	env = append(slices.Clone(env), "HOME="+home, "XDG_CONFIG_HOME="+home, "XDG_CACHE_HOME="+home, "XDG_RUNTIME_DIR="+home,
 		"DBUS_SESSION_BUS_ADDRESS=unix:path="+bus, "GSETTINGS_BACKEND=memory", "NO_AT_BRIDGE=1")
-	if _, err := h.Start("D-Bus of "+name, "dbus-daemon", []string{"--nofork", "--config-file", filepath.Join(home, "bus.conf")}, env); err != nil {
+	_, err := h.Start("D-Bus of "+name, "dbus-daemon", []string{"--nofork", "--config-file", filepath.Join(home, "bus.conf")}, env)
+	if err != nil {
 		return nil, err
 	}
 	return env, h.WaitFor(ctx, "D-Bus is ready", func(context.Context) (bool, error) {

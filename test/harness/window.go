@@ -274,7 +274,8 @@ func (w *Window) focusedElement(ctx context.Context) (VisibleElement, error) {
 	elements, err := w.Elements(ctx)
 	var at VisibleElement
 	for _, t := range elements {
-		if t.Text = cmp.Or(t.Text, t.Name); t.Focused && t.Text != "" && (at.Text == "" || t.W*t.H <= at.W*at.H) {
+		t.Text = cmp.Or(t.Text, t.Name)
+		if t.Focused && t.Text != "" && (at.Text == "" || t.W*t.H <= at.W*at.H) {
 			at = t
 		}
 	}
@@ -294,7 +295,8 @@ func (w *Window) Type(ctx context.Context, text string) error {
 				return err
 			}
 		}
-		if text = text[plain:]; text == "" {
+		text = text[plain:]
+		if text == "" {
 			break
 		}
 		if err := w.typeCapital(ctx, text[:1]); err != nil {

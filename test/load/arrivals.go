@@ -68,7 +68,10 @@ func (r *benchRun) startArrivalsProcess(ctx context.Context, plan deviceJoinPlan
 	if err := cmd.Start(); err != nil {
 		return nil, nil, err
 	}
-	leave = func() { _, _ = in.Close(), cmd.Wait() }
+	leave = func() {
+		_ = in.Close()
+		_ = cmd.Wait()
+	}
 	for _, p := range r.room.people[:r.deviceCount] {
 		plan.People = append(plan.People, joiningUser{p.id, p.token})
 	}

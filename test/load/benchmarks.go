@@ -165,7 +165,9 @@ func voteForFirstOptionCommand(item meeting.ItemID, vote meeting.VoteID) meeting
 // newNonSecretVotePlan returns the plan of a non-secret vote.
 func newNonSecretVotePlan(inAdvance bool) meeting.VotePlan {
 	p, _ := meeting.VoteTemplate(meeting.TemplateResolution)
-	p.Question, p.InAdvance, p.WaitForOffline = "Thông qua dự thảo Nghị quyết?", inAdvance, false
+	p.Question = "Thông qua dự thảo Nghị quyết?"
+	p.InAdvance = inAdvance
+	p.WaitForOffline = false
 	p.Poll.Mode = poll.NamesShownLive
 	return p
 }
@@ -186,7 +188,8 @@ func (r *benchRun) benchVotes(ctx context.Context) ([]ResultRow, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := r.room.doAsChair(ctx, id, meeting.PrepareVote{Item: itemID, Vote: "v-1", Plan: newNonSecretVotePlan(false)}, meeting.OpenVote{Item: itemID, Vote: "v-1"}); err != nil {
+	err = r.room.doAsChair(ctx, id, meeting.PrepareVote{Item: itemID, Vote: "v-1", Plan: newNonSecretVotePlan(false)}, meeting.OpenVote{Item: itemID, Vote: "v-1"})
+	if err != nil {
 		return nil, err
 	}
 	all, err := r.subscribeAll(ctx, r.deviceCount, nil, protocol.MeetingStream(id), protocol.ItemStream(id, itemID))
@@ -260,10 +263,12 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]ResultRow, error) {
 		return nil, err
 	}
 	for i := range votes {
-		if err := r.room.api.SendCommand(ctx, id, meeting.AddItem{ID: advanceVoteItemID(i), Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Lấy ý kiến"}}); err != nil {
+		err := r.room.api.SendCommand(ctx, id, meeting.AddItem{ID: advanceVoteItemID(i), Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Lấy ý kiến"}})
+		if err != nil {
 			return nil, err
 		}
-		if err := r.room.doAsChair(ctx, id, meeting.PrepareVote{Item: advanceVoteItemID(i), Vote: "v-1", Plan: newNonSecretVotePlan(true)}, meeting.OpenVote{Item: advanceVoteItemID(i), Vote: "v-1"}); err != nil {
+		err = r.room.doAsChair(ctx, id, meeting.PrepareVote{Item: advanceVoteItemID(i), Vote: "v-1", Plan: newNonSecretVotePlan(true)}, meeting.OpenVote{Item: advanceVoteItemID(i), Vote: "v-1"})
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -81,12 +81,14 @@ func (t *comparisonServerSet) newBroadcaster(ctx context.Context, p *comparisonS
 	}()
 	f.send = func(int) error {
 		for range messagesPerSend {
-			kind, data := 1, []byte(nil)
+			kind := 1
+			data := []byte(nil)
 			switch m := p.encode(payload).(type) {
 			case string:
 				data = []byte(m)
 			case []byte:
-				kind, data = 2, m
+				kind = 2
+				data = m
 			}
 			if err := publisher.WriteMessage(kind, data); err != nil {
 				return err
@@ -189,7 +191,8 @@ func (r *benchRun) comparisonServersFor(name string) []*comparisonServer {
 // callEvenlyOverPeriod calls the function do n times, at even intervals over the period. It starts each call without
 // waiting for earlier calls to finish (open-loop load).
 func callEvenlyOverPeriod(n int, period time.Duration, do func(i int) (time.Duration, error)) (latencies, error) {
-	elapsed, failed := make(latencies, n), make([]error, n)
+	elapsed := make(latencies, n)
+	failed := make([]error, n)
 	var all sync.WaitGroup
 	begin := time.Now()
 	for i := range n {

@@ -30,7 +30,8 @@ func (r *benchRun) benchArrivalBurst(ctx context.Context) ([]ResultRow, error) {
 			return nil, err
 		}
 	}
-	label, elapsed := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting: median of %d runs", r.deviceCount, len(w.joinLatencies)), millis(w.joinLatencies.quantile(0.5))
+	label := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting: median of %d runs", r.deviceCount, len(w.joinLatencies))
+	elapsed := millis(w.joinLatencies.quantile(0.5))
 	return []ResultRow{
 		newRow(label, elapsed, "the arrival period", millis(arrivalBurstDuration), 1.2),
 		newRow(label, elapsed, "the same connections to the baseline server", millis(w.baselineJoinLatencies.quantile(0.5)), 0),
@@ -70,8 +71,10 @@ func (r *benchRun) runArrivalBurst(ctx context.Context, w *arrivalBurstResults) 
 	}
 	defer leave()
 	burstTurns, elapsed, err := early.turnPagesUntil(done)
-	w.joinLatencies, w.baselineJoinLatencies = append(w.joinLatencies, elapsed), append(w.baselineJoinLatencies, baseline)
-	w.idlePageTurnLatencies, w.burstPageTurnLatencies = append(w.idlePageTurnLatencies, idleTurns...), append(w.burstPageTurnLatencies, burstTurns...)
+	w.joinLatencies = append(w.joinLatencies, elapsed)
+	w.baselineJoinLatencies = append(w.baselineJoinLatencies, baseline)
+	w.idlePageTurnLatencies = append(w.idlePageTurnLatencies, idleTurns...)
+	w.burstPageTurnLatencies = append(w.burstPageTurnLatencies, burstTurns...)
 	return err
 }
 
@@ -109,7 +112,8 @@ func sampleStroke(i int) (meeting.AddStroke, error) {
 // benchAnnotations makes ten people add a stroke at the same moment. It measures the time until all 100 devices have
 // received the ten strokes.
 func (r *benchRun) benchAnnotations(ctx context.Context) ([]ResultRow, error) {
-	viewers, writers := min(100, r.deviceCount), min(10, r.deviceCount)
+	viewers := min(100, r.deviceCount)
+	writers := min(10, r.deviceCount)
 	id, err := r.room.createMeeting(ctx, viewers)
 	if err != nil {
 		return nil, err
@@ -198,7 +202,9 @@ func (r *benchRun) benchLongMeeting(ctx context.Context) ([]ResultRow, error) {
 // measureStrokes first fills two documents with 20 strokes per device (20,000 strokes by default). It then measures the
 // latency of additional strokes, which the people send in turn, one at a time.
 func (r *benchRun) measureStrokes(ctx context.Context) (latencies, error) {
-	half, commands, writers := 10*r.deviceCount, 10*r.repetitionsPerMeasurement, min(100, r.deviceCount)
+	half := 10 * r.deviceCount
+	commands := 10 * r.repetitionsPerMeasurement
+	writers := min(100, r.deviceCount)
 	id, err := r.room.createMeeting(ctx, writers)
 	if err != nil {
 		return nil, err
@@ -209,7 +215,8 @@ func (r *benchRun) measureStrokes(ctx context.Context) (latencies, error) {
 		return nil, err
 	}
 	r.logf("%d strokes, and %d commands after them", 2*half, commands)
-	first, second := protocol.InkStream(id, itemID, documentID), protocol.InkStream(id, itemID, otherDocumentID)
+	first := protocol.InkStream(id, itemID, documentID)
+	second := protocol.InkStream(id, itemID, otherDocumentID)
 	if err := errors.Join(writeStrokes(all, first, half), writeStrokes(all, second, half)); err != nil {
 		return nil, err
 	}

@@ -216,13 +216,16 @@ func (c *clusterBench) runMeetings(ctx context.Context, meetings []*liveMeeting,
 	}
 	p.cpuMillisPerJoiningDevice = (cpuSeconds(servers...) - before) * 1000 / float64(len(meetings)*c.deviceCount)
 	waitForIdle()
-	before, stored := cpuSeconds(servers...), cpuSeconds(database)
+	before = cpuSeconds(servers...)
+	stored := cpuSeconds(database)
 	_, err = callEvenlyOverPeriod(len(meetings), pageTurnInterval, func(i int) (time.Duration, error) { return 0, meetings[i].run(ctx, c.rounds) })
 	for _, h := range meetings {
-		p.pageTurnLatencies, p.strokeLatencies = append(p.pageTurnLatencies, h.pageTurnLatencies...), append(p.strokeLatencies, h.strokeLatencies()...)
+		p.pageTurnLatencies = append(p.pageTurnLatencies, h.pageTurnLatencies...)
+		p.strokeLatencies = append(p.strokeLatencies, h.strokeLatencies()...)
 	}
 	each := 1000 / float64(len(meetings)*c.rounds)
-	p.serverCPUMillisPerPageTurn, p.databaseCPUMillisPerPageTurn = (cpuSeconds(servers...)-before)*each, (cpuSeconds(database)-stored)*each
+	p.serverCPUMillisPerPageTurn = (cpuSeconds(servers...) - before) * each
+	p.databaseCPUMillisPerPageTurn = (cpuSeconds(database) - stored) * each
 	return p, err
 }
 

@@ -122,7 +122,8 @@ func (b *pageTurnTracker) beginTurn() (turn int, allSeen <-chan time.Time) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.currentTurn++
-	b.pendingDeviceCount, b.turnSeenByAllDevices = len(b.lastSeenTurnByDevice), make(chan time.Time, 1)
+	b.pendingDeviceCount = len(b.lastSeenTurnByDevice)
+	b.turnSeenByAllDevices = make(chan time.Time, 1)
 	return b.currentTurn, b.turnSeenByAllDevices
 }
 
@@ -139,7 +140,8 @@ func (b *pageTurnTracker) recordPage(device, page int) {
 	if turn != b.currentTurn {
 		return
 	}
-	if b.pendingDeviceCount--; b.pendingDeviceCount == 0 {
+	b.pendingDeviceCount--
+	if b.pendingDeviceCount == 0 {
 		b.turnSeenByAllDevices <- time.Now()
 	}
 }
@@ -168,7 +170,8 @@ func (h *liveMeeting) run(ctx context.Context, rounds int) (err error) {
 	stopWriters := h.startAnnotators(ctx)
 	for i := 0; i < rounds && err == nil; i++ {
 		var elapsed time.Duration
-		if elapsed, err = h.turnPage(ctx, time.Now()); i >= rounds/10 {
+		elapsed, err = h.turnPage(ctx, time.Now())
+		if i >= rounds/10 {
 			h.pageTurnLatencies = append(h.pageTurnLatencies, elapsed)
 		}
 		sleep(ctx, pageTurnInterval-elapsed)
@@ -296,7 +299,8 @@ func (s *commandSender) sendWithRetries(ctx context.Context, stream string, c me
 
 func (s *commandSender) sendOnce(ctx context.Context, m protocol.Message) (answer protocol.Message, err error) {
 	if s.device == nil {
-		if s.device, err = s.meeting.roomViaEachServer[s.endpointIndex%len(s.meeting.roomViaEachServer)].connect(ctx, s.person, nil); err != nil {
+		s.device, err = s.meeting.roomViaEachServer[s.endpointIndex%len(s.meeting.roomViaEachServer)].connect(ctx, s.person, nil)
+		if err != nil {
 			return answer, err
 		}
 	}

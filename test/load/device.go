@@ -101,7 +101,8 @@ func (d *device) readLoop(onMessage func([]byte), pending int) error {
 			if bytes.Contains(data[:min(len(data), messagePrefixBytes)], []byte(`"code":`)) {
 				return fmt.Errorf("refused: %s", data)
 			}
-			if pending--; pending == 0 {
+			pending--
+			if pending == 0 {
 				close(d.allStreamsLoaded)
 			}
 		case messageHasType(data, protocol.TypeCommandDone), messageHasType(data, protocol.TypeCommandRefused):

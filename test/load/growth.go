@@ -71,7 +71,8 @@ func (r *benchRun) measureRestart(ctx context.Context, meetingID string) (Result
 		return ResultRow{}, err
 	}
 	r.logf("restarting with %.0f MB of data", size)
-	begin, back := time.Now(), make(chan error, 1)
+	begin := time.Now()
+	back := make(chan error, 1)
 	var elapsed time.Duration
 	go func() {
 		streams := []string{protocol.MeetingStream(meetingID), protocol.ItemStream(meetingID, itemID)}

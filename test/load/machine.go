@@ -47,7 +47,8 @@ func (r *benchRun) versions() map[string]string {
 		out["centrifuge"] = strings.TrimPrefix(centrifugeVersion, "v")
 	}
 	if r.isInstalledByServerName["node"] {
-		out["socket.io"], out["y-websocket"] = socketIOVersion, yWebsocketVersion
+		out["socket.io"] = socketIOVersion
+		out["y-websocket"] = yWebsocketVersion
 	}
 	return out
 }

@@ -46,7 +46,8 @@ func runSoakTest(ctx context.Context, c *testRoom, o *options) error {
 	if folder == "" {
 		folder = "."
 	}
-	if err := errors.Join(os.MkdirAll(folder, 0o750), writeCSV(filepath.Join(folder, "soak.csv"), all), os.WriteFile(filepath.Join(folder, "soak.svg"), []byte(drawChart(all)), 0o600)); err != nil {
+	err = errors.Join(os.MkdirAll(folder, 0o750), writeCSV(filepath.Join(folder, "soak.csv"), all), os.WriteFile(filepath.Join(folder, "soak.svg"), []byte(drawChart(all)), 0o600))
+	if err != nil {
 		return err
 	}
 	logf("soak.csv and soak.svg are in %s", folder)

@@ -56,12 +56,14 @@ func checkResourceGrowth(samples []ServerMetricsSample) (text string, passed boo
 			values[i] = c.value(s)
 		}
 		n := len(values)
-		from, to := lowerQuartile(values[n/4:n/2]), lowerQuartile(values[n-n/4:])
+		from := lowerQuartile(values[n/4 : n/2])
+		to := lowerQuartile(values[n-n/4:])
 		word := "not checked"
 		if c.allowedAbsoluteGrowth > 0 {
 			word = "steady"
 			if to-from > max(c.allowedAbsoluteGrowth, from*allowedRelativeGrowth) {
-				word, passed = "GROWS", false
+				word = "GROWS"
+				passed = false
 			}
 		}
 		fmt.Fprintf(&b, "%-30s %8.1f → %8.1f %-3s %s\n", c.title, from, to, c.unit, word)
@@ -90,7 +92,8 @@ func drawChart(samples []ServerMetricsSample) string {
 			high = max(high, c.value(s))
 		}
 		top := chartHeight*float64(i) + chartTop
-		width, height := chartWidth-chartLeft-10, chartHeight-chartTop-20
+		width := chartWidth - chartLeft - 10
+		height := chartHeight - chartTop - 20
 		fmt.Fprintf(&b, `<text x="%v" y="%v" font-weight="bold">%s</text>`+"\n", chartLeft, top-8, strings.TrimSuffix(c.title+", "+c.unit, ", "))
 		fmt.Fprintf(&b, `<text x="%v" y="%v" text-anchor="end">%.0f</text><text x="%v" y="%v" text-anchor="end">0</text>`+"\n", chartLeft-6, top+10, high, chartLeft-6, top+height)
 		fmt.Fprintf(&b, `<path d="M%v %vh%vM%v %vh%v" stroke="#bbb"/>`+"\n<polyline fill=\"none\" stroke=\"#0b5a8f\" stroke-width=\"1.5\" points=\"", chartLeft, top, width, chartLeft, top+height, width)

@@ -86,7 +86,8 @@ func (t *ResultTable) writeMarkdown(w io.Writer) error {
 		}
 		comparedWith, ratio := "–", "–"
 		if r.OtherResult.Value > 0 {
-			comparedWith, ratio = fmt.Sprintf("%s: %v", r.ComparedWith, r.OtherResult), fmt.Sprintf("%.2f", r.Ratio)
+			comparedWith = fmt.Sprintf("%s: %v", r.ComparedWith, r.OtherResult)
+			ratio = fmt.Sprintf("%.2f", r.Ratio)
 		}
 		fmt.Fprintf(&b, "| %s | %v | %s | %s | %s |\n", r.Benchmark, r.OurResult, comparedWith, ratio, target)
 	}

@@ -19,7 +19,9 @@ func TestEachTestTierSkipsOrFailsAsExpected(t *testing.T) {
 		"all":   {"run", "fail", "run"},
 	} {
 		t.Setenv(testTierEnvVar, tier)
-		slow, missing, present := &testOutcomeRecorder{t, "run"}, &testOutcomeRecorder{t, "run"}, &testOutcomeRecorder{t, "run"}
+		slow := &testOutcomeRecorder{t, "run"}
+		missing := &testOutcomeRecorder{t, "run"}
+		present := &testOutcomeRecorder{t, "run"}
 		SkipInQuickTier(slow, "root")
 		RequirePrograms(missing, "no-such-program")
 		SkipOrFailIfMissing(present, nil)

@@ -40,7 +40,8 @@ func NewSignService(t testing.TB, sign func(r SignServiceRequest, file []byte) [
 		stored, err := signAndUpload(request, sign)
 		reply := map[string]any{"Status": 0, "Message": "", "FileName": request.FileName, "FileServer": stored}
 		if err != nil {
-			reply["Status"], reply["Message"] = 14, err.Error()
+			reply["Status"] = 14
+			reply["Message"] = err.Error()
 		}
 		_ = conn.WriteJSON(reply) // the client may have left
 	}))
@@ -64,7 +65,8 @@ func signAndUpload(r SignServiceRequest, sign func(SignServiceRequest, []byte) [
 	if err != nil || download.StatusCode != http.StatusOK {
 		return "", errors.New("download failed")
 	}
-	if file = sign(r, file); file == nil {
+	file = sign(r, file)
+	if file == nil {
 		return "", errors.New("cancelled")
 	}
 	body, contentType := UploadForm(file)

@@ -61,7 +61,8 @@ func NewUntil(name string, key crypto.Signer, endYear int) Identity {
 }
 
 func newIdentity(name, issuerName string, key crypto.Signer, endYear int, extensions ...pkix.Extension) Identity {
-	start, authorityKey := time.Date(2020, 1, 1, 0, 0, 0, 0, time.UTC), ECDSA()
+	start := time.Date(2020, 1, 1, 0, 0, 0, 0, time.UTC)
+	authorityKey := ECDSA()
 	issue := func(c, parent *x509.Certificate, public crypto.PublicKey) *x509.Certificate {
 		return must(x509.ParseCertificate(must(x509.CreateCertificate(rand.Reader, c, parent, public, authorityKey))))
 	}

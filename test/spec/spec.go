@@ -135,7 +135,8 @@ type Table map[string][]string
 // the first chapter that has such a table. Do not call it from parallel tests.
 func Generate(t testing.TB, heading string, declared Table) {
 	t.Helper()
-	unused, missing := maps.Clone(declared), maps.Clone(declared)
+	unused := maps.Clone(declared)
+	missing := maps.Clone(declared)
 	for _, row := range Rows(t, heading) {
 		delete(missing, row[0])
 	}

@@ -61,7 +61,8 @@ func TestFirstMeetingTakesFewClicks(t *testing.T) {
 		{"the files are added", m.addFiles}, {"a document is requested", m.requestDocument}, {"a vote is prepared", m.prepareVote},
 		{"the meeting is published", m.publish}, {"the handed-in document is accepted", m.acceptDocument}, {"the server has it all", m.checkServer},
 	} {
-		if m.run(s); t.Failed() {
+		m.run(s)
+		if t.Failed() {
 			return
 		}
 		t.Logf("%d clicks so far", m.clicks)
@@ -255,7 +256,9 @@ func (m *firstMeeting) checkServer() error {
 
 // summarize returns one line about the participants and one per item.
 func summarize(s meeting.State) []string {
-	members, guests, chair := 0, 0, ""
+	members := 0
+	guests := 0
+	chair := ""
 	for _, p := range s.People {
 		if p.Member {
 			members++
@@ -269,7 +272,8 @@ func summarize(s meeting.State) []string {
 	}
 	lines := []string{fmt.Sprintf("%d members, %d guests, chair %s", members, guests, chair)}
 	for _, id := range s.Agenda {
-		i, content := s.Items[id], s.Contents[id]
+		i := s.Items[id]
+		content := s.Contents[id]
 		lines = append(lines, fmt.Sprintf("%s, %d min, %d files, %d votes", s.People[i.Details.Reporter].Name, i.Minutes, len(content.Documents), len(content.Votes)))
 	}
 	return lines

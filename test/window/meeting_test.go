@@ -130,7 +130,8 @@ func (c *scenario) annotate() error {
 // addTextNote places a text note with one click and types immediately. No typed key may trigger a shortcut of the
 // reader. A click outside the note ends the editing.
 func (c *scenario) addTextNote() error {
-	d, text := c.delegate, "p? ghi chu"
+	d := c.delegate
+	text := "p? ghi chu"
 	return runAll(
 		c.tap(d, c.label("ink.note")),
 		func() error { return d.Click(c.ctx, image.Pt(300, 560)) },

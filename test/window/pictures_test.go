@@ -83,7 +83,8 @@ func (p *pictureTour) showDesk() error {
 
 // findYearWithFigures goes back a year in January, when all past meetings of the sample may be in the last one.
 func (p *pictureTour) findYearWithFigures() error {
-	s, isEmpty := p.secretary, false
+	s := p.secretary
+	isEmpty := false
 	err := p.WaitFor(p.ctx, "the statistics are loaded", func(ctx context.Context) (bool, error) {
 		isEmpty = s.ShowsText(ctx, p.label("stats.none"))
 		return isEmpty || s.ShowsText(ctx, p.label("stats.by_poll")), nil
@@ -153,7 +154,8 @@ func (p *pictureTour) turnAndWrite() error {
 // handDrawnRing returns a tilted ellipse whose ends overlap.
 func handDrawnRing(centre image.Point, radiusX, radiusY float64) (points []image.Point) {
 	for angle := 0.0; angle < 7; angle += 0.3 {
-		x, y := (radiusX+angle)*math.Cos(angle), (radiusY+angle/2)*math.Sin(angle)
+		x := (radiusX + angle) * math.Cos(angle)
+		y := (radiusY + angle/2) * math.Sin(angle)
 		points = append(points, centre.Sub(image.Pt(int(x), int(y-x/15))))
 	}
 	return points

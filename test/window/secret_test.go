@@ -73,7 +73,8 @@ func (s *secretVote) startItemWithVote() (err error) {
 	if !ok {
 		return errors.New("no template for personnel")
 	}
-	plan.Question, plan.Kind = secretVoteQuestion, meeting.Procedural              // any other kind needs the quorum
+	plan.Question = secretVoteQuestion
+	plan.Kind = meeting.Procedural                                                 // any other kind needs the quorum
 	if plan.Poll.Rule, ok = poll.BuiltinRule(poll.RuleSetMajorityOfPresent); !ok { // the other members have no device here
 		return errors.New("no rule for those present")
 	}
@@ -91,7 +92,8 @@ func (s *secretVote) openWindows() (err error) {
 	if s.delegate, err = s.OpenWindow(s.ctx, harness.WindowSpec{Name: "delegate", Role: "delegate", Width: 1280, Height: 800}); err != nil {
 		return err
 	}
-	if s.secondDelegate, err = s.OpenWindow(s.ctx, harness.WindowSpec{Name: "second", Role: "delegate", Index: 1, Width: 800, Height: 1280}); err != nil {
+	s.secondDelegate, err = s.OpenWindow(s.ctx, harness.WindowSpec{Name: "second", Role: "delegate", Index: 1, Width: 800, Height: 1280})
+	if err != nil {
 		return err
 	}
 	return runAll(s.tap(s.delegate, s.label("attendance.i_am_here")), s.tap(s.secondDelegate, s.label("attendance.i_am_here")),
@@ -190,7 +192,8 @@ func (s *secretVote) restartServerAndWaitForBallots() error {
 }
 
 func (s *secretVote) announceResult() error {
-	closeLabel, announceLabel := s.label("vote.chair.close"), s.label("vote.chair.announce")
+	closeLabel := s.label("vote.chair.close")
+	announceLabel := s.label("vote.chair.announce")
 	return runAll(
 		s.press(s.chair, closeLabel), // everybody present has voted, so nothing is asked
 		s.waitForText(s.chair, announceLabel),
@@ -224,14 +227,16 @@ func (s *secretVote) recountBallotList() error {
 		return err
 	}
 	var list protocol.BallotList
-	if err := s.API.Call(s.ctx, "GET", fmt.Sprintf("/v1/meetings/%s/items/%s/votes/%s/ballots", s.meetingID, s.itemID, secretVoteID), nil, &list); err != nil {
+	err := s.API.Call(s.ctx, "GET", fmt.Sprintf("/v1/meetings/%s/items/%s/votes/%s/ballots", s.meetingID, s.itemID, secretVoteID), nil, &list)
+	if err != nil {
 		return err
 	}
 	v, err := s.fetchVoteState(s.ctx)
 	if err != nil {
 		return err
 	}
-	if r := v.Result; r.Cast != 3 || r.For != 2 || r.Against != 1 || v.Choices.Len() > 0 || v.Digest != list.Digest || r.Verdict != poll.Passed {
+	r := v.Result
+	if r.Cast != 3 || r.For != 2 || r.Against != 1 || v.Choices.Len() > 0 || v.Digest != list.Digest || r.Verdict != poll.Passed {
 		return fmt.Errorf("the result is %+v, the digests %s and %s", r, v.Digest, list.Digest)
 	}
 	data, err := json.Marshal(list)

@@ -84,7 +84,8 @@ func onePagePDF(n int) []byte {
 func (w *keyboardSession) tabToAndPressEnter(text, want string) func() error {
 	return func() error {
 		n, err := w.window.PressTabUntilFocused(w.ctx, text)
-		if w.keyPressCount += n; err != nil {
+		w.keyPressCount += n
+		if err != nil {
 			return err
 		}
 		return w.pressAndWait(want, "Return")

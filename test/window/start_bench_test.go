@@ -29,7 +29,8 @@ func BenchmarkStart(b *testing.B) {
 	if err := c.joinAsNewDevice(); err != nil {
 		b.Fatal(err)
 	}
-	w, enter := c.delegate, c.label("agenda.enter_presented")
+	w := c.delegate
+	enter := c.label("agenda.enter_presented")
 	if _, err := waitForFirstPage(b.Context(), w, enter); err != nil {
 		b.Fatal(err)
 	}
@@ -46,7 +47,8 @@ func BenchmarkStart(b *testing.B) {
 		if err != nil {
 			b.Fatal(err, "\n", w.Client.LogTail())
 		}
-		all, agendas = append(all, time.Since(from)), append(agendas, agenda.Sub(from))
+		all = append(all, time.Since(from))
+		agendas = append(agendas, agenda.Sub(from))
 	}
 	slices.Sort(all)
 	slices.Sort(agendas)

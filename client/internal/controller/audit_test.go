@@ -65,19 +65,22 @@ func TestOfflineReadingIsReportedAfterARestart(t *testing.T) {
 	for _, record := range got {
 		byAction[record.What] = record
 	}
-	if opened := byAction[protocol.AuditOpened]; len(got) != 2 || opened.Object != hash || opened.DeviceTime.IsZero() || byAction[protocol.AuditPrinted].Title != "giay-moi.pdf" {
+	opened := byAction[protocol.AuditOpened]
+	if len(got) != 2 || opened.Object != hash || opened.DeviceTime.IsZero() || byAction[protocol.AuditPrinted].Title != "giay-moi.pdf" {
 		t.Errorf("recorded %+v, want one opening and one print", got)
 	}
 }
 
 func TestUnsentPrintReportHidesFileNameOnSharedDevice(t *testing.T) {
 	const name = "giay-moi.pdf"
-	r, dir := servertest.New(t), t.TempDir()
+	r := servertest.New(t)
+	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, true)
 	d.waitFor("the room", func() bool { return d.Device.SessionView().RoomID != "" })
 	login := d.Device.CurrentLogin()
-	room, key := d.Device.SessionView().RoomID, login.Session.Server().Fingerprint()
+	room := d.Device.SessionView().RoomID
+	key := login.Session.Server().Fingerprint()
 	r.Stop()
 	login.Session.ReportPrinted(name, []byte("%PDF"))
 	d.Device.Close()

@@ -12,7 +12,8 @@ import (
 
 func TestChangesSinceTheVersionThatWasRead(t *testing.T) {
 	b := setupReplacedDocument(t)
-	d, m := b.reader, b.meeting
+	d := b.reader
+	m := b.meeting
 	d.mustSucceed(d.Reader.OpenLatestVersion(m.id))
 	d.Reader.LeaveReader(m.id)
 	d.waitFor("the new version is read", func() bool { return d.Agenda.Meeting(m.id).Items[0].Documents[0].HasOpenedLatest() })

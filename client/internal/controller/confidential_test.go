@@ -43,13 +43,16 @@ func (d *testDevice) waitForConfirmation(m testMeeting, person string) {
 
 func TestDeviceReplacesCleanPagesAndObeysRecall(t *testing.T) {
 	var wholeMeeting reader.SearchScope
-	r, dir := servertest.New(t), t.TempDir()
-	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, dir)
+	r := servertest.New(t)
+	dir := t.TempDir()
+	secretary := startDevice(t, t.TempDir())
+	reader := startDevice(t, dir)
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 2)
 	reader.signIn(r, servertest.Delegate, false)
 	reader.Device.OpenMeeting(m.id)
-	s, ref := reader.Device.CurrentLogin().Session, session.DocumentRef{Meeting: m.id, Item: m.item, Hash: m.documentHash}
+	s := reader.Device.CurrentLogin().Session
+	ref := session.DocumentRef{Meeting: m.id, Item: m.item, Hash: m.documentHash}
 	var clean []byte
 	reader.waitFor("the info, and the image and text of both pages", func() bool { // the presented page may also have a small image
 		clean, _ = s.CachedPageImage(ref, 1, protocol.WidthLarge)
@@ -90,9 +93,12 @@ func TestDeviceReplacesCleanPagesAndObeysRecall(t *testing.T) {
 func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 	for name, seesRules := range map[string]bool{"unknown rules": false, "known rules": true} {
 		t.Run(name, func(t *testing.T) {
-			r, secretary, d := servertest.New(t), startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+			r := servertest.New(t)
+			secretary := startDevice(t, t.TempDir())
+			d := startDevice(t, t.TempDir())
 			secretary.signIn(r, servertest.Secretary, false)
-			shelf, m := secretary.addFolderWithDocument(meeting.SharedShelfID, "Báo cáo", library.Audience{}), openTestMeeting(secretary, 1)
+			shelf := secretary.addFolderWithDocument(meeting.SharedShelfID, "Báo cáo", library.Audience{})
+			m := openTestMeeting(secretary, 1)
 			hash := secretary.waitForOnlyDocument(shelf.Place).Hash
 			_, err := secretary.Library.Copy(shelf, library.Place{MeetingID: m.id, Item: m.item})
 			secretary.mustSucceed(err)
@@ -150,10 +156,13 @@ func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 }
 
 func TestBlockedDocumentIsNotWaitingForItsDownload(t *testing.T) { // [A23]
-	r, secretary, d := servertest.New(t), startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	r := servertest.New(t)
+	secretary := startDevice(t, t.TempDir())
+	d := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	file := samplePDF("Báo cáo", 1)
-	plain, other := openTestMeetingWith(secretary, file), desk.ItemForm{Title: "Nhân sự", Kind: meeting.ItemReport, Restricted: true}
+	plain := openTestMeetingWith(secretary, file)
+	other := desk.ItemForm{Title: "Nhân sự", Kind: meeting.ItemReport, Restricted: true}
 	item, err := secretary.MeetingAdmin.AddItem(plain.id, other, "")
 	secretary.mustSucceed(err)
 	copied, err := secretary.Library.Copy(library.Source{Place: library.Place{MeetingID: plain.id, Item: plain.item}, Document: plain.doc}, library.Place{MeetingID: plain.id, Item: item})
@@ -167,8 +176,10 @@ func TestBlockedDocumentIsNotWaitingForItsDownload(t *testing.T) { // [A23]
 }
 
 func TestOnlineOnlyDocumentIsNeverStored(t *testing.T) {
-	r, dir := servertest.New(t), t.TempDir()
-	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, dir)
+	r := servertest.New(t)
+	dir := t.TempDir()
+	secretary := startDevice(t, t.TempDir())
+	reader := startDevice(t, dir)
 	secretary.signIn(r, servertest.Secretary, false)
 	file := samplePDF("Báo cáo", 2)
 	file.Handling.NoOffline = true
@@ -199,7 +210,8 @@ func TestOnlineOnlyDocumentIsNeverStored(t *testing.T) {
 func TestStampOnAScanGivesAWarning(t *testing.T) {
 	r := servertest.New(t)
 	r.Stop()
-	r.WithOCR, r.OCRText = true, servertest.TitleSecretStamp
+	r.WithOCR = true
+	r.OCRText = servertest.TitleSecretStamp
 	r.Start()
 	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Secretary, false)
@@ -212,7 +224,8 @@ func TestStampOnAScanGivesAWarning(t *testing.T) {
 }
 
 func TestCopiedMeetingKeepsTheTimeOfRecall(t *testing.T) {
-	r, d := servertest.New(t), startDevice(t, t.TempDir())
+	r := servertest.New(t)
+	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Secretary, false)
 	file := samplePDF("Báo cáo", 1)
 	file.Handling.Recall = meeting.RecallAfterItem
@@ -225,7 +238,8 @@ func TestCopiedMeetingKeepsTheTimeOfRecall(t *testing.T) {
 }
 
 func TestCoverWorksOfflineIsNoOpeningAndEndsWithConfidentiality(t *testing.T) {
-	r, d := servertest.New(t), startDevice(t, t.TempDir())
+	r := servertest.New(t)
+	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(d, 2)
 	d.waitFor("the cover", func() bool {

@@ -36,7 +36,9 @@ func (d *testDevice) waitForConsultation(id, description string, condition func(
 // sendConsultation asks the chair, the delegate and the guest two questions. It returns once the request is open on the
 // member's device, which has not opened it.
 func sendConsultation(t *testing.T, r *servertest.Room) (id string, secretary, chair, member *testDevice) {
-	secretary, chair, member = startDevice(t, t.TempDir()), startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary = startDevice(t, t.TempDir())
+	chair = startDevice(t, t.TempDir())
+	member = startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	chair.signIn(r, servertest.Chair, false)
 	member.signIn(r, servertest.Delegate, false)
@@ -154,7 +156,8 @@ func TestAnswerGivenOfflineIsDelivered(t *testing.T) { // [Y3]
 	ballots := []poll.Ballot{{Marks: []int{1}, Remark: "Chưa rõ nguồn"}, {Marks: []int{0}}}
 	r.Stop()
 	member.mustSucceed(member.Device.Submit(id, meeting.AnswerConsultation{Ballots: ballots, Late: true}))
-	if v := member.Consultations.Consultation(id); !v.IsUnsent || !v.HasAnswered || !slices.EqualFunc(v.Answer.Ballots, ballots, poll.Ballot.Equal) {
+	v := member.Consultations.Consultation(id)
+	if !v.IsUnsent || !v.HasAnswered || !slices.EqualFunc(v.Answer.Ballots, ballots, poll.Ballot.Equal) {
 		t.Fatalf("offline: %+v", v)
 	}
 	r.Start()
@@ -165,7 +168,9 @@ func TestAnswerGivenOfflineIsDelivered(t *testing.T) { // [Y3]
 }
 
 func TestDraftOfABodyIsUpdatedAndTakenOver(t *testing.T) { // [Y2] [Y8]
-	r, secretary, other := servertest.New(t), startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	r := servertest.New(t)
+	secretary := startDevice(t, t.TempDir())
+	other := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	secretary.mustSucceed(secretary.changeOrg(org.Change{Bodies: []org.Body{{ID: "b", Name: "Ủy ban",
 		Members: []org.Membership{{Person: servertest.Chair, Role: org.Chairman}, {Person: servertest.Delegate}}}}}))

@@ -42,7 +42,8 @@ func startDevice(t testing.TB, dir string) *testDevice {
 // startDeviceWith starts a device with discovery disabled. ballotDelay delays its secret ballots.
 func startDeviceWith(t testing.TB, opt device.Options, ballotDelay func() time.Duration) *testDevice {
 	t.Helper()
-	opt.ClientVersion, opt.FindRooms = "test", func(discovery.RoomProbeFunc) device.RoomFinder { return nil }
+	opt.ClientVersion = "test"
+	opt.FindRooms = func(discovery.RoomProbeFunc) device.RoomFinder { return nil }
 	c := newWithBallotDelay(opt, ballotDelay)
 	d := &testDevice{Controller: c, t: t, changed: make(chan struct{}, 1)}
 	t.Cleanup(c.Device.Close)
@@ -168,7 +169,8 @@ func openTestMeetingWith(d *testDevice, file desk.File) testMeeting {
 
 func TestPrepareRunAndFollowMeeting(t *testing.T) {
 	r := servertest.New(t)
-	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	reader := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 6)
 	reader.signIn(r, servertest.Delegate, false)
@@ -195,7 +197,8 @@ func TestPrepareRunAndFollowMeeting(t *testing.T) {
 	secretary.waitFor("one apart", func() bool { return secretary.Reader.View(m.id).Followers.NotFollowing == 1 })
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.RecallFollowers{Item: secretary.currentItem(m.id)}))
 	reader.waitFor("back by recall", func() bool { v := reader.Reader.View(m.id); return v.IsFollowingPresenter && v.Page == 3 })
-	if err := reader.Device.Submit(m.id, meeting.RecallFollowers{Item: reader.currentItem(m.id)}); device.ErrorCode(err) != string(meeting.NotAllowed) {
+	err := reader.Device.Submit(m.id, meeting.RecallFollowers{Item: reader.currentItem(m.id)})
+	if device.ErrorCode(err) != string(meeting.NotAllowed) {
 		t.Errorf("a delegate recalls everybody: %q", err)
 	}
 }
@@ -234,7 +237,8 @@ func TestKeyIsConfirmedOnlyOnFirstVisit(t *testing.T) {
 }
 
 func TestKeyMismatchIsRefused(t *testing.T) {
-	first, second := servertest.New(t), servertest.New(t)
+	first := servertest.New(t)
+	second := servertest.New(t)
 	d := startDevice(t, t.TempDir())
 	d.mustSucceed(d.Device.JoinRoomAtAddress(first.URL + "/join?fp=" + second.Fingerprint.String()))
 	d.waitFor("key_changed", func() bool { return d.Device.Rooms().ErrorCode == session.CodeKeyChanged })
@@ -333,7 +337,8 @@ func TestUploadShowsProgressAndFailure(t *testing.T) {
 	item, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(err)
 
-	gate, body := make(chan struct{}), servertest.PDF("Tờ trình", 2)
+	gate := make(chan struct{})
+	body := servertest.PDF("Tờ trình", 2)
 	held := desk.File{Name: "Tờ trình.PDF", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
 		return io.NopCloser(io.MultiReader(bytes.NewReader(body[:5]), &blockingReader{gate, bytes.NewReader(body[5:])})), nil
 	}}

@@ -17,7 +17,8 @@ func copyDir(t *testing.T, source string) string {
 	to := filepath.Join(t.TempDir(), "device")
 	var before, files fstest.MapFS
 	for files == nil || !reflect.DeepEqual(before, files) {
-		before, files = files, readFiles(t, os.DirFS(source))
+		before = files
+		files = readFiles(t, os.DirFS(source))
 	}
 	if err := os.CopyFS(to, files); err != nil {
 		t.Fatal(err)
@@ -33,7 +34,8 @@ func readFiles(t *testing.T, dir fs.FS) fstest.MapFS {
 		if err != nil {
 			return err
 		}
-		if files[name] = (&fstest.MapFile{Mode: e.Type()}); !e.IsDir() {
+		files[name] = (&fstest.MapFile{Mode: e.Type()})
+		if !e.IsDir() {
 			files[name].Data, err = fs.ReadFile(dir, name)
 		}
 		return err

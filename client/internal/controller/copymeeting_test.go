@@ -27,7 +27,8 @@ func TestCopyMeeting(t *testing.T) {
 	d.waitFor("agenda", func() bool {
 		return len(d.MeetingAdmin.MeetingEditorView(m.id).Items) == 3 && d.MeetingAdmin.MeetingEditorView(m.id).Status.PendingCommands == 0
 	})
-	if n, ok := d.MeetingAdmin.PreviewCopy(m.id); !ok || !reflect.DeepEqual(n, desk.CopySummary{PersonCount: 3, ItemCount: 2, DocumentCount: 1}) {
+	n, ok := d.MeetingAdmin.PreviewCopy(m.id)
+	if !ok || !reflect.DeepEqual(n, desk.CopySummary{PersonCount: 3, ItemCount: 2, DocumentCount: 1}) {
 		t.Errorf("copyable: %+v %t", n, ok)
 	}
 	if _, ok := d.MeetingAdmin.PreviewCopy("nowhere"); ok {
@@ -64,7 +65,8 @@ func TestCopyMeeting(t *testing.T) {
 	if len(d.Notices()) > 0 {
 		t.Errorf("notices: %v", d.Notices())
 	}
-	if _, err := d.MeetingAdmin.CopyMeeting("nowhere", desk.MeetingForm{Title: "x"}, desk.CopyOptions{}); device.ErrorCode(err) != string(meeting.NotFound) {
+	_, err = d.MeetingAdmin.CopyMeeting("nowhere", desk.MeetingForm{Title: "x"}, desk.CopyOptions{})
+	if device.ErrorCode(err) != string(meeting.NotFound) {
 		t.Errorf("missing meeting: %q", err)
 	}
 }

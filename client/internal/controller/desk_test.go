@@ -26,7 +26,8 @@ func (c *disconnectingReader) Read(p []byte) (int, error) {
 	}
 	n, err := c.Reader.Read(p)
 	if c.bytesUntilDisconnect > 0 {
-		if c.bytesUntilDisconnect -= n; c.bytesUntilDisconnect <= 0 {
+		c.bytesUntilDisconnect -= n
+		if c.bytesUntilDisconnect <= 0 {
 			c.disconnect()
 		}
 	}
@@ -63,7 +64,8 @@ func TestInterruptedUploadResumes(t *testing.T) {
 // When a removed agenda item is restored, every secretary sees the item again with all its contents.
 func TestRemovedItemsCanBeRestored(t *testing.T) {
 	r := servertest.New(t)
-	secretary, other := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	other := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	id, err := secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Họp"})
 	secretary.mustSucceed(err)
@@ -106,7 +108,8 @@ func TestRemovedItemsCanBeRestored(t *testing.T) {
 // After pages are rotated, the unrotated version can be made the latest again.
 func TestRotatePagesCreatesVersion(t *testing.T) {
 	r := servertest.New(t)
-	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	reader := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 3)
 	before, _ := secretary.MeetingAdmin.FindDocument(m.id, m.item, m.doc)

@@ -14,7 +14,8 @@ import (
 // When a secretary signs out a user's device remotely, the device keeps its cached data.
 func TestSecretarySignsOutDevice(t *testing.T) {
 	r := servertest.New(t)
-	secretary, dir := startDevice(t, t.TempDir()), t.TempDir()
+	secretary := startDevice(t, t.TempDir())
+	dir := t.TempDir()
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 2)
 	d := startDevice(t, dir)

@@ -17,7 +17,8 @@ func TestDevicesDeleteAnErasedFile(t *testing.T) { // [H62]
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 2)
 	onlineDir, offlineDir := t.TempDir(), t.TempDir()
-	online, offline := startDevice(t, onlineDir), startDevice(t, offlineDir)
+	online := startDevice(t, onlineDir)
+	offline := startDevice(t, offlineDir)
 	for dir, d := range map[string]*testDevice{onlineDir: online, offlineDir: offline} {
 		d.signIn(r, servertest.Delegate, false)
 		d.Device.OpenMeeting(m.id)

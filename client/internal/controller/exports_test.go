@@ -31,7 +31,8 @@ func TestExportIsSavedOrFailsClearly(t *testing.T) {
 	create := func() protocol.ExportStatus {
 		created := make(chan protocol.ExportStatus, 1)
 		svc.CreateExport(protocol.ExportRequest{Kind: protocol.ExportData, Meeting: b.meeting.id}, func(s protocol.ExportStatus, err error) {
-			if created <- s; err != nil {
+			created <- s
+			if err != nil {
 				t.Error(err)
 			}
 		})
@@ -46,7 +47,8 @@ func TestExportIsSavedOrFailsClearly(t *testing.T) {
 	file := &memFile{}
 	err := save(file)
 	_, zipErr := zip.NewReader(bytes.NewReader(file.Bytes()), int64(file.Len()))
-	if v := svc.CurrentExport(); errors.Join(err, zipErr) != nil || !file.closed || v.State != protocol.ExportDone || v.Bytes != int64(file.Len()) {
+	v := svc.CurrentExport()
+	if errors.Join(err, zipErr) != nil || !file.closed || v.State != protocol.ExportDone || v.Bytes != int64(file.Len()) {
 		t.Errorf("got %+v, %v, %v", v, err, zipErr)
 	}
 

@@ -31,7 +31,8 @@ func TestClientsFailOverToStandby(t *testing.T) {
 			return d.Device.SessionView().ConnState == session.ConnLive && d.Device.SessionView().MeetingListLoaded
 		})
 	}
-	stays, off := startDevice(t, t.TempDir()), t.TempDir()
+	stays := startDevice(t, t.TempDir())
+	off := t.TempDir()
 	stays.signIn(room, servertest.Delegate, false)
 	leaves := startDevice(t, off)
 	leaves.signIn(room, servertest.Chair, false)

@@ -15,7 +15,8 @@ import (
 
 func TestRequestToSpeakMadeOfflineArrivesOnce(t *testing.T) {
 	r := servertest.New(t)
-	secretary, delegate := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	delegate := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 2)
 	delegate.signIn(r, servertest.Delegate, false)
@@ -34,7 +35,8 @@ func TestRequestToSpeakMadeOfflineArrivesOnce(t *testing.T) {
 	secretary.Speakers.SetSpeechTimeLimit(m.id, 5*time.Minute)
 	secretary.mustSucceed(secretary.Speakers.GiveFloor(m.id, servertest.Delegate, false))
 	delegate.waitFor("the floor", func() bool { return delegate.Speakers.Floor(m.id).IsSpeaking })
-	if v := delegate.Speakers.Floor(m.id); v.QueuePosition != 0 || !v.Speaker.HasTimeLimit() || v.Speaker.Limit != 5*time.Minute || v.Speaker.Remaining(time.Now()) < 4*time.Minute {
+	v := delegate.Speakers.Floor(m.id)
+	if v.QueuePosition != 0 || !v.Speaker.HasTimeLimit() || v.Speaker.Limit != 5*time.Minute || v.Speaker.Remaining(time.Now()) < 4*time.Minute {
 		t.Errorf("with the floor: %+v", v)
 	}
 	secretary.mustSucceed(secretary.Speakers.ExtendSpeakingTime(m.id, 2*time.Minute))
@@ -53,7 +55,8 @@ func TestRequestToSpeakMadeOfflineArrivesOnce(t *testing.T) {
 
 func TestQuestionIsCalledAndAnswered(t *testing.T) {
 	r := servertest.New(t)
-	secretary, delegate := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	delegate := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 2)
 	delegate.signIn(r, servertest.Delegate, false)
@@ -87,14 +90,16 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 	delegate.waitFor("the end", func() bool {
 		return len(delegate.Speakers.Questions(m.id).Rows) == 0 && delegate.Speakers.Floor(m.id).Speaker.ID == ""
 	})
-	if d := delegate.Speakers.Debate(m.id, m.item); len(d.Speakers) != 1 || len(d.Questions) != 1 || d.Questions[0].State != floor.Answered {
+	d := delegate.Speakers.Debate(m.id, m.item)
+	if len(d.Speakers) != 1 || len(d.Questions) != 1 || d.Questions[0].State != floor.Answered {
 		t.Errorf("the debate is %+v, want one speaker and the answered question", d)
 	}
 }
 
 func TestQuestionSentAheadDoesNotHoldUpTheRunningItem(t *testing.T) {
 	r := servertest.New(t)
-	secretary, delegate := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	delegate := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 2)
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.AddItem{ID: "ask", Type: meeting.ItemQuestions, Details: meeting.ItemDetails{Title: "Hỏi đáp"}}))
@@ -115,7 +120,8 @@ func TestQuestionSentAheadDoesNotHoldUpTheRunningItem(t *testing.T) {
 }
 
 func TestUnfinishedNoteKeepsItsItemAfterARestart(t *testing.T) {
-	r, dir := servertest.New(t), t.TempDir()
+	r := servertest.New(t)
+	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(d, 2)

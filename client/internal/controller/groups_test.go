@@ -14,7 +14,8 @@ import (
 
 func TestSavedGroupsSurviveRestart(t *testing.T) {
 	r := servertest.New(t)
-	secretary, delegate := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	delegate := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	delegate.signIn(r, servertest.Delegate, false)
 	secretary.waitFor("the roster", func() bool { return len(secretary.RoomAdmin.People().People) > 3 })

@@ -40,7 +40,8 @@ func (d *testDevice) signInToHomeRoom(sharedDevice bool) {
 }
 
 func TestReloadedPageIsSignedInOffline(t *testing.T) {
-	room, dir := servertest.New(t), t.TempDir()
+	room := servertest.New(t)
+	dir := t.TempDir()
 	d := startWebDevice(t, dir, room.URL, false)
 	d.signInToHomeRoom(false)
 	d.Device.Close()
@@ -54,7 +55,8 @@ func TestReloadedPageIsSignedInOffline(t *testing.T) {
 }
 
 func TestSharedBrowserStaysSignedInOnlyInSameTab(t *testing.T) {
-	room, dir := servertest.New(t), t.TempDir()
+	room := servertest.New(t)
+	dir := t.TempDir()
 	d := startWebDevice(t, dir, room.URL, false)
 	d.signInToHomeRoom(true)
 	d.waitFor("something is kept", func() bool { return len(d.Device.CurrentLogin().UserCache.RecordNames("meeting-list")) > 0 })
@@ -75,7 +77,8 @@ func TestSharedBrowserStaysSignedInOnlyInSameTab(t *testing.T) {
 // A sign-out made offline survives a restart and reaches the server later.
 func TestWebSignOutWorksOffline(t *testing.T) {
 	t.Parallel()
-	room, dir := servertest.New(t), t.TempDir()
+	room := servertest.New(t)
+	dir := t.TempDir()
 	d := startWebDevice(t, dir, room.URL, false)
 	d.signInToHomeRoom(false)
 	room.Stop()
@@ -103,7 +106,8 @@ func TestWebSignOutWorksOffline(t *testing.T) {
 }
 
 func TestSignOutInOtherTabKeepsOnlyUnsentData(t *testing.T) {
-	room, dir := servertest.New(t), t.TempDir()
+	room := servertest.New(t)
+	dir := t.TempDir()
 	one := startWebDevice(t, dir, room.URL, false)
 	one.signInToHomeRoom(false)
 	two := startWebDevice(t, dir, room.URL, false)
@@ -126,7 +130,8 @@ func TestSignOutInOtherTabKeepsOnlyUnsentData(t *testing.T) {
 // When a device is reported to the server as lost, the data of all its browser tabs is wiped, including unsent
 // commands.
 func TestDeviceReportedLostErasesDataInAllTabs(t *testing.T) {
-	room, dir := servertest.New(t), t.TempDir()
+	room := servertest.New(t)
+	dir := t.TempDir()
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(room, servertest.Secretary, false)
 	one := startWebDevice(t, dir, room.URL, false)

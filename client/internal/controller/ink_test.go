@@ -39,7 +39,8 @@ func newInkFixture(t *testing.T) *inkFixture { return newInkFixtureIn(t, servert
 func newInkFixtureIn(t *testing.T, room *servertest.Room) *inkFixture {
 	t.Helper()
 	b := &inkFixture{room: room, readerCacheDir: t.TempDir()}
-	b.secretary, b.reader = startDevice(t, t.TempDir()), startDevice(t, b.readerCacheDir)
+	b.secretary = startDevice(t, t.TempDir())
+	b.reader = startDevice(t, b.readerCacheDir)
 	b.secretary.signIn(b.room, servertest.Secretary, false)
 	b.meeting = openTestMeeting(b.secretary, 5)
 	b.reader.signIn(b.room, servertest.Delegate, false)
@@ -108,7 +109,8 @@ func TestPrivateInkIsNotShared(t *testing.T) {
 	// stroke was never sent to them, rather than delayed.
 	b.presentPage(t, 2)
 	b.presentPage(t, 1)
-	if v := b.secretary.Annotations.Ink(b.meeting.id); v.PrivateStrokeCount()+v.SharedStrokeCount() != 0 || len(v.AnnotatedPages) != 0 || len(b.secretary.annotatedPages(b.meeting.id)) != 0 {
+	v := b.secretary.Annotations.Ink(b.meeting.id)
+	if v.PrivateStrokeCount()+v.SharedStrokeCount() != 0 || len(v.AnnotatedPages) != 0 || len(b.secretary.annotatedPages(b.meeting.id)) != 0 {
 		t.Errorf("the others see it: %+v", v)
 	}
 	if rows := b.reader.annotatedPages(b.meeting.id); len(rows) != 1 || len(rows[0].Strokes) != 1 || rows[0].Page != 1 {
@@ -221,7 +223,8 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 	}
 	area := b.reader.Device.CurrentLogin().UserCache
 	b.reader.waitFor("kept on the device", func() bool {
-		found, meeting := 0, false
+		found := 0
+		meeting := false
 		for _, name := range area.RecordNames("") {
 			data, _ := area.LoadRecord(name)
 			meeting = meeting || strings.Contains(string(data), string(b.meeting.item)) && !strings.Contains(string(data), ids[0])
@@ -240,7 +243,8 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 	again.waitFor("there without the network", func() bool {
 		return len(again.annotatedPages(b.meeting.id)) == 1 && len(again.annotatedPages(b.meeting.id)[0].Strokes) == 7
 	})
-	if h := again.Annotations.PenSettings(); h.Tool != annotations.ToolHighlighter || h.Colour != 3 || h.HighlighterColour != 1 || h.HighlighterWidth != 0 || h.Width != 2 {
+	h := again.Annotations.PenSettings()
+	if h.Tool != annotations.ToolHighlighter || h.Colour != 3 || h.HighlighterColour != 1 || h.HighlighterWidth != 0 || h.Width != 2 {
 		t.Errorf("the pen settings were lost: %+v", h)
 	}
 	b.room.Start()
@@ -267,7 +271,8 @@ func TestStrokeStaysOnItsStartingPage(t *testing.T) {
 		t.Errorf("page 3 has %d strokes; written on %v", v.PrivateStrokeCount(), v.AnnotatedPages)
 	}
 	h := b.reader.Annotations.PenSettings()
-	h.Tool, h.Colour = annotations.ToolArrow, 4
+	h.Tool = annotations.ToolArrow
+	h.Colour = 4
 	b.reader.Annotations.SetPenSettings(h)
 	b.presentPage(t, 4)
 	if got := b.reader.Annotations.Ink(b.meeting.id).Pen; got.Tool != annotations.ToolArrow || got.Colour != 4 {
@@ -277,9 +282,11 @@ func TestStrokeStaysOnItsStartingPage(t *testing.T) {
 
 func TestUndoRedoAndErase(t *testing.T) {
 	b := newInkFixture(t)
-	d, id := b.reader, b.meeting.id
+	d := b.reader
+	id := b.meeting.id
 	to := d.Annotations.Ink(id).Target
-	one, two := penStroke(t, 10, 10), penStroke(t, 10, 60)
+	one := penStroke(t, 10, 10)
+	two := penStroke(t, 10, 60)
 	d.mustSucceed(d.Annotations.AddStroke(id, to, one))
 	d.mustSucceed(d.Annotations.AddStroke(id, to, two))
 	piece := penStroke(t, 11, 11)
@@ -322,7 +329,8 @@ func TestUndoRedoAndErase(t *testing.T) {
 	d.waitFor("the server agrees", func() bool { return d.Annotations.Ink(id).PendingCommandCount == 0 })
 	has()
 	b.presentPage(t, 2)
-	if change, err := d.Annotations.RedoInk(id, d.Reader.CurrentPosition(id)); err != nil || len(change.Added) != 1 || change.Added[0].Page != 1 {
+	change, err := d.Annotations.RedoInk(id, d.Reader.CurrentPosition(id))
+	if err != nil || len(change.Added) != 1 || change.Added[0].Page != 1 {
 		t.Errorf("redo from another page: %+v, %v", change, err)
 	}
 }
@@ -334,12 +342,14 @@ func TestEraseOnTheSharedLayer(t *testing.T) {
 	b.reader.mustSucceed(b.reader.Annotations.SelectSharedLayer(b.meeting.id, true))
 	b.selectSharedLayer(t)
 	to := b.secretary.Annotations.Ink(b.meeting.id).Target
-	theirs, mine := penStroke(t, 10, 10), penStroke(t, 40, 40)
+	theirs := penStroke(t, 10, 10)
+	mine := penStroke(t, 40, 40)
 	b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(b.meeting.id, to, theirs))
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, b.reader.Annotations.Ink(b.meeting.id).Target, mine))
 	b.reader.waitFor("both", func() bool { return b.reader.Annotations.Ink(b.meeting.id).SharedStrokeCount() == 2 })
 	theirs.Author = servertest.Secretary
-	if err := b.reader.Annotations.EraseStrokes(b.meeting.id, to, []annotations.EraseResult{{Stroke: theirs}}); device.ErrorCode(err) != "not_allowed" {
+	err := b.reader.Annotations.EraseStrokes(b.meeting.id, to, []annotations.EraseResult{{Stroke: theirs}})
+	if device.ErrorCode(err) != "not_allowed" {
 		t.Errorf("somebody else's stroke: %q", err)
 	}
 	b.secretary.waitFor("both", func() bool { return b.secretary.Annotations.Ink(b.meeting.id).SharedStrokeCount() == 2 })
@@ -399,7 +409,8 @@ func TestBadStrokesAreRefused(t *testing.T) {
 		"no id":           func(s *ink.Stroke, _ *annotations.StrokeDestination) { s.ID = "" },
 		"a colour more":   func(s *ink.Stroke, _ *annotations.StrokeDestination) { s.Colour = 5 },
 	} {
-		s, at := good, to
+		s := good
+		at := to
 		change(&s, &at)
 		if err := b.reader.Annotations.AddStroke(b.meeting.id, at, s); device.ErrorCode(err) != "invalid" {
 			t.Errorf("%s: %q", what, err)
@@ -438,7 +449,8 @@ func TestDownloadDocument(t *testing.T) {
 	b := newInkFixture(t)
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, b.reader.Annotations.Ink(b.meeting.id).Target, penStroke(t, 10, 10)))
 	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 })
-	file, err := &memFile{}, make(chan error, 1)
+	file := &memFile{}
+	err := make(chan error, 1)
 	b.reader.Annotations.Download(b.meeting.id, session.WithPrivateNotes, file, func(c error) { err <- c })
 	if got := <-err; got != nil || !file.closed || !strings.HasPrefix(file.String(), "%PDF") {
 		t.Errorf("code %q, %d bytes, closed %v", got, file.Len(), file.closed)

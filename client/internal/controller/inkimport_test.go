@@ -16,20 +16,24 @@ import (
 
 func TestImportAddsEachStrokeOnce(t *testing.T) { // [H22d]
 	b := newInkFixture(t)
-	d, original, downloaded := b.reader, &memFile{}, make(chan error, 1)
+	d := b.reader
+	original := &memFile{}
+	downloaded := make(chan error, 1)
 	d.Annotations.Download(b.meeting.id, session.OriginalDocument, original, func(err error) { downloaded <- err })
 	d.mustSucceed(<-downloaded)
 	strokes := make([]ink.Stroke, 20)
 	for i := range strokes {
 		strokes[i] = penStroke(t, 10, 10)
-		strokes[i].ID, strokes[i].Page = "s"+strconv.Itoa(i), 1+i%5
+		strokes[i].ID = "s" + strconv.Itoa(i)
+		strokes[i].Page = 1 + i%5
 	}
 	d.mustSucceed(json.NewEncoder(original).Encode(strokes)) // as the fake renderer annotates
 	for _, want := range []annotations.ImportResult{{Added: len(strokes)}, {Known: len(strokes)}} {
 		file := session.UploadFile{Size: int64(original.Len()), Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(original.Bytes())), nil }}
 		var got annotations.ImportResult
 		d.Annotations.Import(b.meeting.id, file, func(result annotations.ImportResult, err error) { got = result; downloaded <- err })
-		if d.mustSucceed(<-downloaded); got != want {
+		d.mustSucceed(<-downloaded)
+		if got != want {
 			t.Errorf("got %+v, want %+v", got, want)
 		}
 		d.waitFor("sent", func() bool { return d.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 })

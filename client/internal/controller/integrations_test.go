@@ -24,7 +24,8 @@ func TestAdministratorManagesKeysAndWebhooks(t *testing.T) {
 		t.Errorf("the key was not issued or not revoked: %+v", issued)
 	}
 	created := send(protocol.SaveWebhook.With(protocol.WebhookSettings{URL: "http://127.0.0.1:1", Events: protocol.WebhookEventTypes()}, "w"))
-	if replaced := send(protocol.ReplaceWebhookSecret.At("w")); created.Secret == "" || replaced.Secret == "" || created.Secret == replaced.Secret {
+	replaced := send(protocol.ReplaceWebhookSecret.At("w"))
+	if created.Secret == "" || replaced.Secret == "" || created.Secret == replaced.Secret {
 		t.Errorf("secrets: %q, then %q", created.Secret, replaced.Secret)
 	}
 	if send(protocol.TestWebhook.At("w")).Webhooks[0].LastAttempt.Error == "" {

@@ -60,7 +60,8 @@ func (d *testDevice) listNotes() (list library.NoteList) {
 
 func TestLibraryWorksOffline(t *testing.T) {
 	r := servertest.New(t)
-	secretary, dir := startDevice(t, t.TempDir()), t.TempDir()
+	secretary := startDevice(t, t.TempDir())
+	dir := t.TempDir()
 	secretary.signIn(r, servertest.Secretary, false)
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)
@@ -78,12 +79,15 @@ func TestLibraryWorksOffline(t *testing.T) {
 			return row.Progress.IsComplete() && d.countPagesWithCachedText(testMeeting{id: s.MeetingID, item: s.Item}, row) == row.PageCount
 		})
 	}
-	if row, status := d.waitForOnlyDocument(other.Place), d.Reader.View(other.MeetingID).Status; row.Progress.CachedPages > 0 || status.TotalDocuments != 1 {
+	row := d.waitForOnlyDocument(other.Place)
+	status := d.Reader.View(other.MeetingID).Status
+	if row.Progress.CachedPages > 0 || status.TotalDocuments != 1 {
 		t.Errorf("a document that is neither kept nor read is downloaded: %+v, %+v", row.Progress, status)
 	}
 	check := func(isOffline bool) {
 		t.Helper()
-		if v := d.findMeetingsAndWait(reader.MeetingFilter{}, "quy che 2"); len(v.Meetings) != 1 || v.Meetings[0].Hits[0].Page != 2 || v.SearchedCacheOnly != isOffline {
+		v := d.findMeetingsAndWait(reader.MeetingFilter{}, "quy che 2")
+		if len(v.Meetings) != 1 || v.Meetings[0].Hits[0].Page != 2 || v.SearchedCacheOnly != isOffline {
 			t.Errorf("search: %+v", v)
 		}
 		if list := d.listNotes(); len(list.Meetings) != 1 || list.Meetings[0].Pages != 1 || list.CachedOnly != isOffline {
@@ -116,7 +120,8 @@ func TestLibraryWorksOffline(t *testing.T) {
 
 func TestCopyingBetweenLibraryAndMeeting(t *testing.T) {
 	r := servertest.New(t)
-	secretary, chair := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	chair := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	chair.signIn(r, servertest.Chair, false)
 	m := openTestMeeting(secretary, 2)
@@ -146,7 +151,8 @@ func TestCopyingBetweenLibraryAndMeeting(t *testing.T) {
 	issued := secretary.waitForMinutes(m.id, "the issued minutes", func(v officialdocs.View) bool { return v.State == official.Issued })
 	folder, err := secretary.Library.AddFolder(meeting.SharedShelfID, "", "Biên bản", library.Audience{})
 	secretary.mustSucceed(err)
-	minutes, to := library.Source{Place: library.Place{MeetingID: m.id}, OfficialHash: issued.Hash}, library.Place{MeetingID: meeting.SharedShelfID, Item: folder}
+	minutes := library.Source{Place: library.Place{MeetingID: m.id}, OfficialHash: issued.Hash}
+	to := library.Place{MeetingID: meeting.SharedShelfID, Item: folder}
 	if e := secretary.Library.Exposure(minutes, to); !slices.Equal(e.Names, []string{people[servertest.Guest].Name}) {
 		t.Errorf("issued minutes: %+v", e)
 	}

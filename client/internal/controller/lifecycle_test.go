@@ -19,10 +19,12 @@ import (
 
 func TestRescheduleAndCancelReachTheInvitees(t *testing.T) { // [C38] [C39] [H14b]
 	r := servertest.New(t)
-	secretary, chair := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	chair := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	chair.signIn(r, servertest.Chair, false)
-	meetings, results := secretary.MeetingAdmin, make(chan error, 1)
+	meetings := secretary.MeetingAdmin
+	results := make(chan error, 1)
 	done := func(err error) { results <- err }
 	secretary.Device.Send(protocol.SaveContact.With(roster.Contact{Mail: "tuong@hailam.gov.vn"}, string(servertest.Chair)).Call, nil, done)
 	secretary.mustSucceed(<-results)
@@ -68,7 +70,8 @@ func TestNextMeetingTakesOverPostponedItemsSeatsAndTasks(t *testing.T) {
 	r := servertest.New(t)
 	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Secretary, false)
-	m, meetings := openTestMeeting(d, 2), d.MeetingAdmin
+	m := openTestMeeting(d, 2)
+	meetings := d.MeetingAdmin
 	_, err := meetings.AddItem(m.id, desk.ItemForm{Title: "Nội dung khác", Kind: meeting.ItemReport}, "")
 	d.mustSucceed(err)
 	for _, c := range []meeting.Command{
@@ -84,7 +87,8 @@ func TestNextMeetingTakesOverPostponedItemsSeatsAndTasks(t *testing.T) {
 	d.waitFor("the old script", func() bool { script, _ := d.Chair.Script(m.id, m.item); return script != "" })
 	d.waitFor("the task", func() bool { row, ok := d.Tasks.Task("t-1"); return ok && !row.HasUnsentCommand })
 	preview, _ := meetings.PreviewCopy(m.id)
-	if want := []desk.UnfinishedItem{{ID: m.item, Title: "Báo cáo kinh tế - xã hội", DocumentCount: 1}}; !slices.Equal(preview.Unfinished, want) || !preview.HasSeatPlan {
+	want := []desk.UnfinishedItem{{ID: m.item, Title: "Báo cáo kinh tế - xã hội", DocumentCount: 1}}
+	if !slices.Equal(preview.Unfinished, want) || !preview.HasSeatPlan {
 		t.Fatalf("preview = %+v", preview)
 	}
 	id, err := meetings.CopyMeeting(m.id, desk.MeetingForm{Title: "Phiên sau", Kind: meetings.MeetingEditorView(m.id).Form.Kind}, desk.CopyOptions{Unfinished: []meeting.ItemID{m.item}, ReviewTasks: true})
@@ -93,7 +97,8 @@ func TestNextMeetingTakesOverPostponedItemsSeatsAndTasks(t *testing.T) {
 		v := meetings.MeetingEditorView(id)
 		return v.DocumentCount == 2 && v.Status.PendingCommands == 0
 	})
-	items, seats := meetings.MeetingEditorView(id).Items, d.Device.SessionView().Meetings[id].Seating
+	items := meetings.MeetingEditorView(id).Items
+	seats := d.Device.SessionView().Meetings[id].Seating
 	if len(items) != 2 || items[0].Title != task.TaskReviewItemTitle || items[1].Title != "Báo cáo kinh tế - xã hội" || seats.Seats != 9 || seats.Occupant(7) != servertest.Delegate {
 		t.Errorf("items = %+v, seats = %+v", items, seats)
 	}

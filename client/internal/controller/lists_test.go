@@ -15,7 +15,8 @@ import (
 // Suggestion lists survive a server restart, and delegates cannot change them.
 func TestSuggestionListsReachEveryDevice(t *testing.T) {
 	r := servertest.New(t)
-	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	reader := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	reader.signIn(r, servertest.Delegate, false)
 	errs := make(chan error, 1)

@@ -46,7 +46,8 @@ func TestNamesWithEveryVietnameseLetter(t *testing.T) {
 // stays signed in.
 func TestPersonRemovedWhileSignedIn(t *testing.T) {
 	r := servertest.New(t)
-	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	reader := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 4)
 	reader.signIn(r, servertest.Delegate, false)
@@ -75,7 +76,8 @@ func TestPersonRemovedWhileSignedIn(t *testing.T) {
 // Editing the agenda must not change the presented page, its followers or the running item.
 func TestAgendaEditedWhilePresented(t *testing.T) {
 	r := servertest.New(t)
-	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	reader := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 6)
 	reader.signIn(r, servertest.Delegate, false)
@@ -92,7 +94,8 @@ func TestAgendaEditedWhilePresented(t *testing.T) {
 	form.Title = "Báo cáo đã sửa tên"
 	secretary.mustSucceed(secretary.Device.Submit(m.id, form.ChangeCommand(m.item)))
 	secretary.MeetingAdmin.AttachFile(m.id, m.item, samplePDF("Phụ lục", 2))
-	if err := secretary.Device.Submit(m.id, meeting.RemoveDocument{Item: m.item, Document: m.doc}); device.ErrorCode(err) != string(meeting.InUse) {
+	err = secretary.Device.Submit(m.id, meeting.RemoveDocument{Item: m.item, Document: m.doc})
+	if device.ErrorCode(err) != string(meeting.InUse) {
 		t.Errorf("the presented document was taken away: %q", err)
 	}
 	reader.waitFor("the edited agenda", func() bool {
@@ -110,7 +113,8 @@ func TestAgendaEditedWhilePresented(t *testing.T) {
 // old version until they open the new version.
 func TestDocumentReplacedWhileRead(t *testing.T) {
 	r := servertest.New(t)
-	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	reader := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 6)
 	reader.signIn(r, servertest.Delegate, false)
@@ -122,7 +126,8 @@ func TestDocumentReplacedWhileRead(t *testing.T) {
 	reader.Reader.LeaveReader(m.id)
 	secretary.MeetingAdmin.ReplaceFile(m.id, m.item, m.doc, samplePDF("Báo cáo (sửa)", 3))
 	reader.waitFor("the new version", func() bool { return reader.Reader.View(m.id).HasNewerVersion })
-	if v := reader.Reader.View(m.id); v.Page != 5 || v.PageCount != 6 || v.DocumentHash != m.documentHash || !reader.Agenda.Meeting(m.id).Items[0].Documents[0].HasUnreadVersion() {
+	v := reader.Reader.View(m.id)
+	if v.Page != 5 || v.PageCount != 6 || v.DocumentHash != m.documentHash || !reader.Agenda.Meeting(m.id).Items[0].Documents[0].HasUnreadVersion() {
 		t.Errorf("the reader is on page %d of %d, %s", v.Page, v.PageCount, v.DocumentHash)
 	}
 	reader.mustSucceed(reader.Reader.TurnPage(m.id, -1)) // continue reading the old version

@@ -15,7 +15,8 @@ import (
 
 func TestLockedOutUserIsAdmittedAndNotifiedOfReset(t *testing.T) {
 	r := servertest.New(t)
-	secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	d := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	d.signIn(r, servertest.Guest, true) // the borrowed device
 	d.Device.SignOut()
@@ -48,7 +49,9 @@ func TestLockedOutUserIsAdmittedAndNotifiedOfReset(t *testing.T) {
 	enter(<-codes, protocol.CodeAdmissionAccepted)
 	d.Device.SignInAs(servertest.Chair, "865214", true)
 	d.waitFor("the sign-in", func() bool { return d.Device.Stage() == device.StageSignedIn })
-	if first, second := d.Device.TakePINResetNotices(), d.Device.TakePINResetNotices(); len(first) != 1 || first[0].Name != "Vân" || len(second) > 0 {
+	first := d.Device.TakePINResetNotices()
+	second := d.Device.TakePINResetNotices()
+	if len(first) != 1 || first[0].Name != "Vân" || len(second) > 0 {
 		t.Errorf("resets: %+v, then %+v", first, second)
 	}
 }

@@ -19,7 +19,8 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 	for _, lost := range []bool{true, false} {
 		t.Run(map[bool]string{true: "lost", false: "new PIN"}[lost], func(t *testing.T) {
 			r := servertest.New(t)
-			secretary, dir := startDevice(t, t.TempDir()), t.TempDir()
+			secretary := startDevice(t, t.TempDir())
+			dir := t.TempDir()
 			secretary.signIn(r, servertest.Secretary, false)
 			m := openTestMeeting(secretary, 2)
 			d := startDevice(t, dir)
@@ -37,7 +38,8 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 			r.Start()
 			secretary.waitFor("back", func() bool { return secretary.Device.SessionView().ConnState == session.ConnLive })
 			found := listSignedInDevices(t, secretary)
-			errs, pin := make(chan error, 1), servertest.PIN
+			errs := make(chan error, 1)
+			pin := servertest.PIN
 			if lost {
 				secretary.Device.Send(protocol.ReportDeviceLost.At(string(servertest.Delegate), found[0].ID).Call, nil, func(err error) { errs <- err })
 			} else {
@@ -61,7 +63,8 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 			d.waitFor("all there", func() bool {
 				return d.Device.SessionView().ConnState == session.ConnLive && d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 && d.Votes.CountUnsent().OtherCommandCount == 0
 			})
-			if n := len(d.Device.SessionView().Meetings[m.id].Contents[m.item].PresenterRequests); n != map[bool]int{true: 0, false: 1}[lost] {
+			n := len(d.Device.SessionView().Meetings[m.id].Contents[m.item].PresenterRequests)
+			if n != map[bool]int{true: 0, false: 1}[lost] {
 				t.Errorf("%d requests to present", n)
 			}
 		})

@@ -30,16 +30,19 @@ func TestManualTallyAndCorrection(t *testing.T) {
 		t.Fatalf("the form is %+v, %t", f, ok)
 	}
 	h.mark(servertest.Delegate, attendance.Absent)
-	if f, _ = h.secretary.Votes.ManualTally(h.voteRef); f.PresentCount != 1 {
+	f, _ = h.secretary.Votes.ManualTally(h.voteRef)
+	if f.PresentCount != 1 {
 		t.Errorf("%d present after one was marked absent", f.PresentCount)
 	}
 	h.mark(servertest.Delegate, attendance.Present)
 	h.secretary.mustSucceed(h.secretary.enterTally(h.voteRef, poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}))
 	h.secretary.waitFor("the result", func() bool { return h.currentVoteRow().Result != nil && h.currentVoteRow().CanAnnounce })
-	if r := h.currentVoteRow(); r.CloseCause != meeting.ClosedByManualTally || r.Result.Reason != poll.ChairmanVotedFor || !r.CanEnterTally || r.ResultIsPublic {
+	r := h.currentVoteRow()
+	if r.CloseCause != meeting.ClosedByManualTally || r.Result.Reason != poll.ChairmanVotedFor || !r.CanEnterTally || r.ResultIsPublic {
 		t.Errorf("entered: %+v", r)
 	}
-	if f, ok = h.secretary.Votes.ManualTally(h.voteRef); !ok || f.CurrentTally == nil || f.CurrentTally.Counts[1] != 1 || f.CurrentTally.Cast != 2 {
+	f, ok = h.secretary.Votes.ManualTally(h.voteRef)
+	if !ok || f.CurrentTally == nil || f.CurrentTally.Counts[1] != 1 || f.CurrentTally.Cast != 2 {
 		t.Errorf("the reloaded form is %+v, %t", f, ok)
 	}
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.AnnounceVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
@@ -50,10 +53,12 @@ func TestManualTallyAndCorrection(t *testing.T) {
 	if f, ok = h.secretary.Votes.ManualTally(h.voteRef); !ok || !f.IsCorrection || f.CurrentTally == nil || f.CurrentTally.Counts[0] != 1 {
 		t.Fatalf("the form of a correction is %+v, %t", f, ok)
 	}
-	if err := h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CorrectManualTally{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Tally: poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, Reason: " "}); device.ErrorCode(err) != string(meeting.NeedsReason) {
+	err := h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CorrectManualTally{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Tally: poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, Reason: " "})
+	if device.ErrorCode(err) != string(meeting.NeedsReason) {
 		t.Errorf("without a reason: %q", err)
 	}
-	if err := h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CorrectManualTally{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}, Reason: "Đếm lại"}); device.ErrorCode(err) != string(meeting.Invalid) {
+	err = h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CorrectManualTally{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}, Reason: "Đếm lại"})
+	if device.ErrorCode(err) != string(meeting.Invalid) {
 		t.Errorf("more hands than people: %q", err)
 	}
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CorrectManualTally{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Tally: poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, Reason: "Đếm lại"}))
@@ -70,7 +75,8 @@ func TestManualTallyOfUnknownVote(t *testing.T) {
 	if err := h.secretary.enterTally(none, poll.ManualTally{Chairman: -1}); err == nil {
 		t.Error("a tally for an unknown vote was accepted")
 	}
-	if err := h.secretary.enterTally(h.voteRef, poll.ManualTally{Counts: []int{1}, Cast: 1, Chairman: -1}); device.ErrorCode(err) != string(meeting.Invalid) {
+	err := h.secretary.enterTally(h.voteRef, poll.ManualTally{Counts: []int{1}, Cast: 1, Chairman: -1})
+	if device.ErrorCode(err) != string(meeting.Invalid) {
 		t.Errorf("tally with the wrong number of options: %q", err)
 	}
 }

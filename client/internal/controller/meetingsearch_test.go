@@ -47,7 +47,8 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 		}
 		online[typed] = v.Meetings
 	}
-	if got := online["bao cao 7"]; len(got) != 1 || got[0].Pages != 1 || got[0].Hits[0].Page != 7 || len(online[title]) != 1 || len(online["không có ở đâu"]) != 0 {
+	got := online["bao cao 7"]
+	if len(got) != 1 || got[0].Pages != 1 || got[0].Hits[0].Page != 7 || len(online[title]) != 1 || len(online["không có ở đâu"]) != 0 {
 		t.Errorf("found %+v", online)
 	}
 	if v := d.findMeetingsAndWait(reader.MeetingFilter{Year: 1999}, title); len(v.Meetings) != 0 {
@@ -55,7 +56,8 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	}
 	units := func(when string) {
 		for unit, want := range map[string]int{"Sở Tài chính": 1, "Sở Y tế": 0} {
-			if v := d.findMeetingsAndWait(reader.MeetingFilter{Unit: unit}, ""); len(v.Meetings) != want || !v.IsActive() || v.ErrorCode != "" {
+			v := d.findMeetingsAndWait(reader.MeetingFilter{Unit: unit}, "")
+			if len(v.Meetings) != want || !v.IsActive() || v.ErrorCode != "" {
 				t.Errorf("%s: of %s: %+v", when, unit, v)
 			}
 		}
@@ -86,7 +88,8 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 // Results disappear when an item is restricted or the user is removed from the meeting.
 func TestMeetingSearchHidesResultsAfterAccessIsRevoked(t *testing.T) { // [H24a]
 	r := servertest.New(t)
-	secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	d := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 3)
 	d.signIn(r, servertest.Delegate, false)

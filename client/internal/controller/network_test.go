@@ -21,7 +21,8 @@ import (
 
 func TestDroppedConnectionLosesNothing(t *testing.T) {
 	r := servertest.New(t)
-	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	reader := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 4)
 	reader.signIn(r, servertest.Delegate, false)
@@ -144,7 +145,8 @@ func TestRememberAndForgetRooms(t *testing.T) {
 
 func TestRemovedPersonIsSignedOut(t *testing.T) {
 	r := servertest.New(t)
-	secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	d := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	d.signIn(r, servertest.Delegate, false)
 	mustFetch(secretary, protocol.RemovePerson.At(string(servertest.Delegate)))
@@ -155,7 +157,8 @@ func TestRemovedPersonIsSignedOut(t *testing.T) {
 
 func TestConflictingCommandIsRolledBack(t *testing.T) {
 	r := servertest.New(t)
-	secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	d := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 2)
 	d.signIn(r, servertest.Chair, false)
@@ -190,7 +193,8 @@ func TestConflictingCommandIsRolledBack(t *testing.T) {
 
 func TestProjectorShowsRunningMeeting(t *testing.T) {
 	r := servertest.New(t)
-	secretary, screen := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	screen := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	screen.signIn(r, servertest.Screen, false)
 	v := screen.Chair.Projector()
@@ -212,10 +216,12 @@ func TestProjectorShowsRunningMeeting(t *testing.T) {
 // A projector can show a meeting without being one of its participants. It shows no content of restricted agenda items.
 func TestProjectorShowsAnyOpenMeeting(t *testing.T) {
 	r := servertest.New(t)
-	if err := r.Services().AddPerson(t.Context(), roster.Person{ID: "left", Kind: roster.KindProjector, Name: "Màn hình bên trái"}, servertest.PIN); err != nil {
+	err := r.Services().AddPerson(t.Context(), roster.Person{ID: "left", Kind: roster.KindProjector, Name: "Màn hình bên trái"}, servertest.PIN)
+	if err != nil {
 		t.Fatal(err)
 	}
-	secretary, screen := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	screen := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	screen.signIn(r, "left", false)
 	for _, pages := range []int{3, 4} { // one meeting after the other
@@ -257,7 +263,8 @@ func TestProjectorShowsAdvertisedAddress(t *testing.T) {
 
 func TestProjectorShowsMeetingEnd(t *testing.T) {
 	r := servertest.New(t)
-	secretary, screen := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	screen := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	screen.signIn(r, servertest.Screen, false)
 	m := openTestMeeting(secretary, 3)
@@ -272,7 +279,8 @@ func TestProjectorShowsMeetingEnd(t *testing.T) {
 // When the key of a known room's server changes, the room list reports the change and offers to forget the saved room.
 func TestRoomListReportsChangedKey(t *testing.T) {
 	t.Parallel()
-	first, second := servertest.New(t), servertest.New(t)
+	first := servertest.New(t)
+	second := servertest.New(t)
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(first, servertest.Delegate, false)
@@ -313,7 +321,8 @@ func TestRoomListReportsChangedKey(t *testing.T) {
 // command to disk.
 func BenchmarkPageTurn(b *testing.B) {
 	r := servertest.New(b)
-	secretary, reader := startDevice(b, b.TempDir()), startDevice(b, b.TempDir())
+	secretary := startDevice(b, b.TempDir())
+	reader := startDevice(b, b.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 500)
 	reader.signIn(r, servertest.Delegate, false)

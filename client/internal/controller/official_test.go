@@ -108,7 +108,9 @@ func expectErrorCode(t *testing.T, err error, want string) {
 // The minutes go from closing to issued and on to a correction. Everybody finds the next step on the home screen.
 func TestMinutesFromClosingToIssued(t *testing.T) {
 	r := servertest.New(t)
-	secretary, chair, member := startDevice(t, t.TempDir()), startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	chair := startDevice(t, t.TempDir())
+	member := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 1)
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.Close{}))
@@ -174,7 +176,8 @@ func TestMinutesFromClosingToIssued(t *testing.T) {
 		t.Errorf("the search within the meeting finds %+v", found.Groups)
 	}
 	r.Stop()
-	if got := member.findMeetingsAndWait(reader.MeetingFilter{}, v.Number).Meetings; len(got) != 1 || got[0].Hits[0].OfficialRef() != minutesRef {
+	got := member.findMeetingsAndWait(reader.MeetingFilter{}, v.Number).Meetings
+	if len(got) != 1 || got[0].Hits[0].OfficialRef() != minutesRef {
 		t.Errorf("the offline search by number finds %+v", got)
 	}
 }
@@ -211,7 +214,8 @@ func issueOnPaper(t *testing.T, meetingID string, secretary, chair *testDevice, 
 func TestMinutesAreSignedDigitally(t *testing.T) {
 	r := servertest.New(t)
 	r.AddOffice()
-	secretary, chair := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	chair := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	chair.signIn(r, servertest.Chair, false)
 	m := openTestMeeting(secretary, 1)

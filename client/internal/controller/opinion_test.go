@@ -42,7 +42,8 @@ func TestWrittenOpinions(t *testing.T) {
 	if f, ok := h.secretary.Votes.VoteForm(h.voteRef); !ok || !f.Deadline.Equal(deadline) || !f.Template.IsWrittenOpinion() {
 		t.Errorf("the form is %+v", f)
 	}
-	if r := h.currentVoteRow(); r.CanShowQuestion || !r.CanOpen || !r.IsWrittenOpinion || !r.Deadline.Equal(deadline) || r.Electors[0].Absent {
+	r := h.currentVoteRow()
+	if r.CanShowQuestion || !r.CanOpen || !r.IsWrittenOpinion || !r.Deadline.Equal(deadline) || r.Electors[0].Absent {
 		t.Errorf("prepared: %+v", r)
 	}
 	if _, ok := findVoteInAgenda(h.member, h.voteRef); ok {

@@ -30,7 +30,8 @@ func (d *testDevice) isInRoom(r *servertest.Room) bool {
 func TestSwitchRoom(t *testing.T) {
 	province := servertest.New(t)
 	ward := province.NewRoomSharingAccounts()
-	secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	d := startDevice(t, t.TempDir())
 	secretary.signIn(ward, servertest.Secretary, false)
 	id := publishFutureMeeting(secretary)
 	d.signIn(province, servertest.Delegate, false)
@@ -69,7 +70,8 @@ func TestSwitchRoom(t *testing.T) {
 func TestRemovalFromOtherRoomKeepsSignIn(t *testing.T) {
 	province := servertest.New(t)
 	ward := province.NewRoomSharingAccounts()
-	secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	d := startDevice(t, t.TempDir())
 	secretary.signIn(ward, servertest.Secretary, false)
 	d.signIn(province, servertest.Delegate, false)
 	d.mustSucceed(d.switchRoom(ward, "any"))
@@ -80,7 +82,8 @@ func TestRemovalFromOtherRoomKeepsSignIn(t *testing.T) {
 	<-told
 	d.waitFor("he is out", func() bool { return d.Device.Stage() != device.StageSignedIn })
 	for _, r := range d.Device.Rooms().Rooms {
-		if d.Device.ChooseRoom(r.Key); d.isInRoom(province) {
+		d.Device.ChooseRoom(r.Key)
+		if d.isInRoom(province) {
 			return
 		}
 	}
@@ -91,7 +94,9 @@ func TestRemovalFromOtherRoomKeepsSignIn(t *testing.T) {
 func TestDeviceReportedLostErasesDataOfAllRooms(t *testing.T) {
 	province := servertest.New(t)
 	ward := province.NewRoomSharingAccounts()
-	secretary, office, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	office := startDevice(t, t.TempDir())
+	d := startDevice(t, t.TempDir())
 	secretary.signIn(ward, servertest.Secretary, false)
 	id := publishFutureMeeting(secretary)
 	d.signIn(ward, servertest.Delegate, false)
@@ -106,7 +111,8 @@ func TestDeviceReportedLostErasesDataOfAllRooms(t *testing.T) {
 		office.mustSucceed(<-told)
 	}
 	d.waitFor("signed out", func() bool { return d.Device.Stage() == device.StageSignIn })
-	if area.ReloadRecords(); len(area.RecordNames("")) != 0 {
+	area.ReloadRecords()
+	if len(area.RecordNames("")) != 0 {
 		t.Errorf("data of the other room remains: %v", area.RecordNames(""))
 	}
 }

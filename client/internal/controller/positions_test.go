@@ -111,7 +111,10 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 	if got := marks(); got != want {
 		t.Errorf("after a restart: bookmarks %q, want %q", got, want)
 	}
-	if a, b, none := d.Reader.LastReadPage(m.id, m.item, m.doc), d.Reader.LastReadPage(m.id, m.item, other), d.Reader.LastReadPage(m.id, "x", "y"); a != 24 || b != 7 || none != 1 {
+	a := d.Reader.LastReadPage(m.id, m.item, m.doc)
+	b := d.Reader.LastReadPage(m.id, m.item, other)
+	none := d.Reader.LastReadPage(m.id, "x", "y")
+	if a != 24 || b != 7 || none != 1 {
 		t.Errorf("after a restart: last pages %d %d %d", a, b, none)
 	}
 }

@@ -14,7 +14,8 @@ import (
 // then show the part of the page that the presenter sees.
 func TestPresenterSwitchesToNewVersion(t *testing.T) {
 	r := servertest.New(t)
-	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	reader := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 6)
 	reader.signIn(r, servertest.Delegate, false)
@@ -66,7 +67,8 @@ func TestUnsentPageTurnIsFlagged(t *testing.T) {
 
 func TestWritingPausesFollowingAndDelaysTheChairsCall(t *testing.T) {
 	b := newInkFixture(t)
-	d, id := b.reader, b.meeting.id
+	d := b.reader
+	id := b.meeting.id
 	d.Reader.HoldPosition(id, d.Reader.View(id).Position)
 	b.secretary.Reader.HoldPosition(id, b.secretary.Reader.View(id).Position) // must not stop the presentation
 	b.secretary.mustSucceed(b.secretary.Reader.ShowPage(id, 2))

@@ -68,7 +68,8 @@ const (
 // the old version, and the user is told about them.
 func TestAnnotationsMoveToNewDocumentVersion(t *testing.T) {
 	b := setupReplacedDocument(t)
-	d, id := b.reader, b.meeting.id
+	d := b.reader
+	id := b.meeting.id
 	d.waitFor("the third version's notes", func() bool { return describeAnnotations(d, b, 3, 4) == wantAnnotationsOnVersion3 })
 	if got := describeAnnotations(d, b, 2, 3); got != wantAnnotationsOnVersion2 {
 		t.Errorf("on the second version: %s", got)
@@ -93,11 +94,13 @@ func TestAnnotationsMoveToNewDocumentVersion(t *testing.T) {
 	d.mustSucceed(d.Reader.ToggleBookmark(id, d.Reader.CurrentPosition(id)))
 	v := d.Annotations.Ink(id)
 	d.mustSucceed(d.Annotations.EraseStrokes(id, v.Target, []annotations.EraseResult{{Stroke: v.Private.StrokesOnPage(4)[0]}}))
-	if v = d.Annotations.Ink(id); v.PrivateStrokeCount() != 0 || d.Reader.View(id).Bookmarked {
+	v = d.Annotations.Ink(id)
+	if v.PrivateStrokeCount() != 0 || d.Reader.View(id).Bookmarked {
 		t.Errorf("%d strokes, marked %t", v.PrivateStrokeCount(), d.Reader.View(id).Bookmarked)
 	}
 	d.mustRevert(d.Annotations.UndoInk(id, d.Reader.CurrentPosition(id)))
-	if v = d.Annotations.Ink(id); v.PrivateStrokeCount() != 1 || v.Private.StrokesOnPage(4)[0].Version != 3 {
+	v = d.Annotations.Ink(id)
+	if v.PrivateStrokeCount() != 1 || v.Private.StrokesOnPage(4)[0].Version != 3 {
 		t.Errorf("back again: %+v", v.Private.StrokesOnPage(4))
 	}
 	d.waitFor("the server agrees", func() bool { return d.Annotations.Ink(id).PendingCommandCount == 0 })
@@ -108,7 +111,8 @@ func TestAnnotationsMoveToNewDocumentVersion(t *testing.T) {
 
 func TestReadingPositionMovesToNewDocumentVersion(t *testing.T) {
 	b := setupReplacedDocument(t)
-	d, id := b.reader, b.meeting.id
+	d := b.reader
+	id := b.meeting.id
 	d.waitFor("the last page read", func() bool { return d.Reader.LastReadPage(id, b.meeting.item, b.meeting.doc) == 4 })
 	for page, want := range map[int]int{1: 2, 2: 2, 3: 4} {
 		d.mustSucceed(d.Reader.OpenDocument(id, b.meeting.item, b.meeting.doc, 2, page))
@@ -121,7 +125,8 @@ func TestReadingPositionMovesToNewDocumentVersion(t *testing.T) {
 
 func TestAnnotationsMoveToNewDocumentVersionOffline(t *testing.T) {
 	b := setupReplacedDocument(t)
-	d, id := b.reader, b.meeting.id
+	d := b.reader
+	id := b.meeting.id
 	at := session.DocumentRef{Meeting: id, Item: b.meeting.item}
 	_, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc)
 	at.Hash = all[2].Hash
@@ -150,7 +155,8 @@ func TestAnnotationsMoveToNewDocumentVersionOffline(t *testing.T) {
 func TestClearInkOnNewVersion(t *testing.T) {
 	t.Parallel()
 	b := newInkFixture(t)
-	d, id := b.secretary, b.meeting.id
+	d := b.secretary
+	id := b.meeting.id
 	d.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePrefixTopicPerPage+" budget roads", 2))
 	d.waitFor("the second version", func() bool { _, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc); return len(all) == 2 })
 	for page := 1; page <= 2; page++ {
@@ -178,7 +184,8 @@ func TestClearInkOnNewVersion(t *testing.T) {
 func TestVoteSubjectMovesToNewDocumentVersion(t *testing.T) {
 	t.Parallel()
 	b := newInkFixture(t)
-	d, id := b.secretary, b.meeting.id
+	d := b.secretary
+	id := b.meeting.id
 	replace := func(title string, pages, version int) {
 		d.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePrefixTopicPerPage+title, pages))
 		d.waitFor("the version", func() bool {

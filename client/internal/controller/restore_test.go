@@ -32,7 +32,8 @@ func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 	for name, shared := range map[string]bool{"own device": false, "shared device": true} {
 		t.Run(name, func(t *testing.T) {
 			room := servertest.New(t)
-			secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+			secretary := startDevice(t, t.TempDir())
+			d := startDevice(t, t.TempDir())
 			secretary.signIn(room, servertest.Secretary, false)
 			m := openTestMeeting(secretary, 3)
 			d.signIn(room, servertest.Delegate, shared)
@@ -59,7 +60,8 @@ func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 // This includes devices that were off during the restore. Anything erased before the backup stays erased.
 func TestNotesAreResentAfterServerRestore(t *testing.T) {
 	b := newInkFixtureIn(t, servertest.New(t))
-	id, sheet := b.meeting.id, meeting.LayerID{Item: b.meeting.item, Document: b.meeting.doc}
+	id := b.meeting.id
+	sheet := meeting.LayerID{Item: b.meeting.item, Document: b.meeting.doc}
 	to := annotations.StrokeDestination{Layer: sheet, Page: 1, Version: 1}
 	written := func(d *testDevice) (out int) {
 		v := d.Device.SessionView()
@@ -68,7 +70,8 @@ func TestNotesAreResentAfterServerRestore(t *testing.T) {
 	sent := func(d *testDevice) {
 		d.waitFor("sent", func() bool { return d.Agenda.Meetings().Status.PendingCommands == 0 })
 	}
-	early, late := penStroke(t, 50, 50), []ink.Stroke{penStroke(t, 90, 90), penStroke(t, 90, 190)}
+	early := penStroke(t, 50, 50)
+	late := []ink.Stroke{penStroke(t, 90, 90), penStroke(t, 90, 190)}
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(id, to, early))
 	sent(b.reader)
 	file := b.room.Backup()
@@ -100,7 +103,8 @@ func TestErasedStrokesStayErasedAfterRestore(t *testing.T) {
 	b := newInkFixtureIn(t, servertest.New(t))
 	id, dir := b.meeting.id, t.TempDir()
 	to := annotations.StrokeDestination{Layer: meeting.LayerID{Item: b.meeting.item, Document: b.meeting.doc}, Page: 1, Version: 1}
-	gone, stays := penStroke(t, 50, 50), penStroke(t, 90, 90)
+	gone := penStroke(t, 50, 50)
+	stays := penStroke(t, 90, 90)
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(id, to, gone))
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(id, to, stays))
 	count := func(d *testDevice) int { return d.Device.SessionView().Notes[id].Layer(to.Layer).Len() }
@@ -127,7 +131,8 @@ func TestErasedStrokesStayErasedAfterRestore(t *testing.T) {
 // After a restore from backup, the device reports an agenda item and a meeting that the backup did not contain. The
 // report survives restarts until the user dismisses it.
 func TestRestoreReportListsLostItems(t *testing.T) {
-	room, dir := servertest.New(t), t.TempDir()
+	room := servertest.New(t)
+	dir := t.TempDir()
 	secretary := startDevice(t, dir)
 	secretary.signIn(room, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 3)

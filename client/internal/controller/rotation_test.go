@@ -23,7 +23,10 @@ func TestDocumentRotation(t *testing.T) {
 	d.Reader.RotateDocument("")
 	d.Device.Close()
 	d = startDevice(t, dir)
-	if a, b, c := d.Reader.DocumentRotation("a"), d.Reader.DocumentRotation("b"), d.Reader.DocumentRotation("c"); a != 1 || b != 1 || c != 0 {
+	a := d.Reader.DocumentRotation("a")
+	b := d.Reader.DocumentRotation("b")
+	c := d.Reader.DocumentRotation("c")
+	if a != 1 || b != 1 || c != 0 {
 		t.Errorf("turned %d %d %d", a, b, c)
 	}
 	for n := range 1500 {

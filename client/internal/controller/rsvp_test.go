@@ -39,7 +39,8 @@ func publishFutureMeeting(d *testDevice) string {
 
 func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 	r := servertest.New(t)
-	secretary, guest := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	guest := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	id := publishFutureMeeting(secretary)
 	guest.signIn(r, servertest.Delegate, false)
@@ -51,7 +52,8 @@ func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 		t.Errorf("the user's own answer is not shown immediately: %+v", got)
 	}
 	secretary.waitFor("the answer", func() bool { return secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses.StandInCount == 1 })
-	if v := secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses; v.UnansweredCount != 1 || v.InviteeCount() != 2 || !v.CanRecordResponses || v.Rows[1].RecordedByName != "" && v.Rows[0].RecordedByName != "" {
+	v := secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses
+	if v.UnansweredCount != 1 || v.InviteeCount() != 2 || !v.CanRecordResponses || v.Rows[1].RecordedByName != "" && v.Rows[0].RecordedByName != "" {
 		t.Errorf("answers: %+v", v)
 	}
 	if err := guest.Device.Submit(id, meeting.RemindInvited{}); device.ErrorCode(err) != string(meeting.NotAllowed) {
@@ -87,7 +89,8 @@ func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 
 func TestPostponedMeetingAsksForNoReply(t *testing.T) {
 	r := servertest.New(t)
-	secretary, guest := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	guest := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	id := publishFutureMeeting(secretary)
 	guest.signIn(r, servertest.Delegate, false)

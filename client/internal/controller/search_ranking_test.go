@@ -71,7 +71,8 @@ func TestExactMatchesComeBeforeNearMisses(t *testing.T) { // [H23] [H24a]
 func TestOnlyTheAuthorFindsAPrivateNote(t *testing.T) { // [H23] [H24a]
 	r := servertest.New(t)
 	dir := t.TempDir()
-	secretary, d := startDevice(t, t.TempDir()), startDevice(t, dir)
+	secretary := startDevice(t, t.TempDir())
+	d := startDevice(t, dir)
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 3)
 	d.signIn(r, servertest.Delegate, false)

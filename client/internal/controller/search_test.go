@@ -28,7 +28,8 @@ func (d *testDevice) searchAndWait(meetingID string, scope reader.SearchScope, p
 // countPagesWithCachedText counts a document's pages whose text is cached.
 func (d *testDevice) countPagesWithCachedText(m testMeeting, row agenda.DocumentRow) (n int) {
 	for page := 1; page <= row.PageCount; page++ {
-		if _, ok := d.Device.CurrentLogin().Session.CachedPageText(session.DocumentRef{Meeting: m.id, Item: m.item, Hash: row.Hash}, page); ok {
+		_, ok := d.Device.CurrentLogin().Session.CachedPageText(session.DocumentRef{Meeting: m.id, Item: m.item, Hash: row.Hash}, page)
+		if ok {
 			n++
 		}
 	}
@@ -89,7 +90,8 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 	d.Device.OpenMeeting(m.id)
 	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
 	for _, a := range all {
-		v, want := d.searchAndWait(m.id, a.in, a.typed), online[a]
+		v := d.searchAndWait(m.id, a.in, a.typed)
+		want := online[a]
 		if !v.SearchedCacheOnly || v.UncachedPageCount != 0 || !reflect.DeepEqual(v.Groups, want.Groups) || !reflect.DeepEqual(v.UnsearchableDocuments, want.UnsearchableDocuments) {
 			t.Errorf("%+v without the server: %+v, with it %+v", a, v, want)
 		}
@@ -98,7 +100,8 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 
 func TestSearchRespectsAccess(t *testing.T) {
 	r := servertest.New(t)
-	secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	d := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 3)
 	d.signIn(r, servertest.Delegate, false)
@@ -112,7 +115,8 @@ func TestSearchRespectsAccess(t *testing.T) {
 		t.Errorf("in an item that the user may not see: %+v", v)
 	}
 	for _, bad := range []string{"…", "\xff", strings.Repeat("a", 201)} {
-		if err := d.Reader.Search(m.id, reader.SearchScope{}, bad); device.ErrorCode(err) != protocol.CodeInvalid || d.Reader.SearchResults(m.id).Phrase != "" {
+		err := d.Reader.Search(m.id, reader.SearchScope{}, bad)
+		if device.ErrorCode(err) != protocol.CodeInvalid || d.Reader.SearchResults(m.id).Phrase != "" {
 			t.Errorf("%.10q: %q, %+v", bad, err, d.Reader.SearchResults(m.id))
 		}
 	}

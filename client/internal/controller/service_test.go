@@ -18,7 +18,8 @@ import (
 // Notes taken offline keep their original time and speaker.
 func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 	r := servertest.New(t)
-	office, delegate := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	office := startDevice(t, t.TempDir())
+	delegate := startDevice(t, t.TempDir())
 	office.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(office, 2)
 	delegate.signIn(r, servertest.Delegate, false)
@@ -51,7 +52,8 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 	office.mustSucceed(office.Device.Submit(m.id, meeting.Announce{Notice: secretariat.AnnouncementID(uuid.NewString()), To: servertest.Delegate, Text: "Trang 14"}))
 	delegate.waitFor("the answer", func() bool { return len(delegate.Controller.Requests.Announcements(m.id)) == 1 })
 	office.waitFor("the note on the server", func() bool { return office.Agenda.Meeting(m.id).Status.PendingCommands == 0 })
-	if rows := office.Minutes.NotesView(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker || time.Since(rows[0].At) > time.Minute {
+	rows := office.Minutes.NotesView(m.id, "", 9).Rows
+	if len(rows) != 1 || rows[0].Speaker != speaker || time.Since(rows[0].At) > time.Minute {
 		t.Errorf("on the server: %+v", rows)
 	}
 	approveAndClose(office, delegate, m)

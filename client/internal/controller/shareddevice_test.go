@@ -20,7 +20,8 @@ func TestSharedDeviceKeepsAnEncryptedCacheForTheUsersReturn(t *testing.T) {
 	d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 })
 	const secret = "only for the delegate"
 	d.mustSucceed(d.Device.CurrentLogin().UserCache.SaveRecord("probe", []byte(secret)))
-	room, key := d.Device.SessionView().RoomID, d.Device.CurrentLogin().Session.Server().Fingerprint()
+	room := d.Device.SessionView().RoomID
+	key := d.Device.CurrentLogin().Session.Server().Fingerprint()
 	d.Device.Close()
 	pages := countCachedPages(t, dir)
 	if pages == 0 {

@@ -61,7 +61,8 @@ func (f *signingFixture) document(role official.SignerRole) signing.Document {
 // sign signs, and checks the error code and that the document has changed only if there is none.
 func (f *signingFixture) sign(d *testDevice, doc signing.Document, choice signing.Choice, secret, wantCode string) error {
 	f.t.Helper()
-	before, result := f.latest(), make(chan error, 1)
+	before := f.latest()
+	result := make(chan error, 1)
 	d.Signing.Sign(doc, choice, secret, func(err error) { result <- err })
 	err := <-result
 	if changed := !reflect.DeepEqual(before, f.latest()); device.ErrorCode(err) != wantCode || changed != (err == nil) {
@@ -93,7 +94,8 @@ func keyFileChoice(t *testing.T, id signtest.Identity) signing.Choice {
 func TestSignAndSealWithTokenAndKeyFile(t *testing.T) {
 	f := newSigningFixture(t)
 	token := signtest.NewToken(t, boundIdentity(f.room, "Ủy ban nhân dân xã Tân Minh", signtest.RSA(2048)))
-	secretaryFile, chairFile := keyFileChoice(t, boundIdentity(f.room, "Trần Thu Vân", signtest.ECDSA())), keyFileChoice(t, boundIdentity(f.room, "Đỗ Khắc Tường", signtest.ECDSA()))
+	secretaryFile := keyFileChoice(t, boundIdentity(f.room, "Trần Thu Vân", signtest.ECDSA()))
+	chairFile := keyFileChoice(t, boundIdentity(f.room, "Đỗ Khắc Tường", signtest.ECDSA()))
 	seenByChair := f.document(official.ChairSigner)
 	f.sign(f.secretary, f.document(official.SecretarySigner), secretaryFile, "wrong", signing.CodeWrongPassword)
 	f.sign(f.secretary, f.document(official.SecretarySigner), secretaryFile, signtest.Password, "")
@@ -146,7 +148,8 @@ func TestSigningChoiceIsKeptPerPersonAcrossSignIns(t *testing.T) {
 }
 
 func TestSignAndSealWithSignService(t *testing.T) {
-	f, key := newSigningFixture(t), signtest.RSA(2048)
+	f := newSigningFixture(t)
+	key := signtest.RSA(2048)
 	choice := signing.Choice{Method: signing.SignService}
 	requests := make(chan signtest.SignServiceRequest, 1)
 	useProgram := func(d *testDevice, sign func(file []byte) []byte) {
@@ -177,14 +180,16 @@ func TestSignAndSealWithSignService(t *testing.T) {
 	}
 	signAs(f.secretary, official.SecretarySigner, "Trần Thu Vân")
 	mustFetch(f.secretary, protocol.NumberDocument.With(protocol.NumberOfficial{Version: 1, Serial: 7}, f.meetingID, string(minutesToSign.Type)))
-	if r := signAs(f.secretary, official.Seal, "UBND xã"); r.Function != "/SignIssued" || r.DocNumber != "07" || !strings.HasPrefix(r.IssuedDate, f.latest().Number.Date+"T") {
+	r := signAs(f.secretary, official.Seal, "UBND xã")
+	if r.Function != "/SignIssued" || r.DocNumber != "07" || !strings.HasPrefix(r.IssuedDate, f.latest().Number.Date+"T") {
 		t.Errorf("the clerk's request: %+v", r)
 	}
 	signtest.CheckWithPdfsig(t, f.latestFile(), 3)
 }
 
 func TestCancelStopsWaitingForSignService(t *testing.T) {
-	f, waiting := newSigningFixture(t), make(chan struct{})
+	f := newSigningFixture(t)
+	waiting := make(chan struct{})
 	origin, roots := signtest.NewSignService(t, func(signtest.SignServiceRequest, []byte) []byte {
 		close(waiting)
 		<-t.Context().Done()
@@ -194,7 +199,8 @@ func TestCancelStopsWaitingForSignService(t *testing.T) {
 	result := make(chan error, 1)
 	cancel := f.chair.Signing.Sign(f.document(official.ChairSigner), signing.Choice{Method: signing.SignService}, "", func(err error) { result <- err })
 	<-waiting
-	if cancel(); !errors.Is(<-result, context.Canceled) {
+	cancel()
+	if !errors.Is(<-result, context.Canceled) {
 		t.Error("signing was not cancelled")
 	}
 }

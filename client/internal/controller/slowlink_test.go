@@ -47,7 +47,8 @@ func newSlowLink(t testing.TB, target string) *slowLink {
 		t.Fatal(err)
 	}
 	k := &slowLink{Listener: l, targetAddress: target, openConns: map[net.Conn]struct{}{}}
-	k.uplink.rand, k.downlink.rand = rand.New(rand.NewPCG(1, 1)), rand.New(rand.NewPCG(2, 2)) //nolint:gosec // deterministic
+	k.uplink.rand = rand.New(rand.NewPCG(1, 1))
+	k.downlink.rand = rand.New(rand.NewPCG(2, 2)) //nolint:gosec // deterministic
 	k.wg.Go(k.accept)
 	t.Cleanup(k.shutdown)
 	return k
@@ -68,11 +69,13 @@ func (link *slowLink) accept() {
 		link.mu.Lock()
 		ended := link.openConns == nil
 		if !ended {
-			link.openConns[near], link.openConns[far] = struct{}{}, struct{}{}
+			link.openConns[near] = struct{}{}
+			link.openConns[far] = struct{}{}
 		}
 		link.mu.Unlock()
 		if ended {
-			_, _ = near.Close(), far.Close()
+			_ = near.Close()
+			_ = far.Close()
 			return
 		}
 		link.wg.Go(func() { link.forward(&link.uplink, near, far) })
@@ -221,7 +224,9 @@ func (b baselineConn) measureTransfer(t testing.TB, byteCount int) time.Duration
 
 func TestSlowLinkLimitsThroughput(t *testing.T) {
 	const n = 100_000
-	if took, least := newBaselineConn(t).measureTransfer(t, n), time.Duration(n/linkBytesPerSecond*float64(time.Second))+2*linkDelay; took < least {
+	took := newBaselineConn(t).measureTransfer(t, n)
+	least := time.Duration(n/linkBytesPerSecond*float64(time.Second)) + 2*linkDelay
+	if took < least {
 		t.Errorf("%d bytes in %v, which takes %v at least", n, took, least)
 	}
 }

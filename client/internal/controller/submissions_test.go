@@ -15,7 +15,8 @@ import (
 // A person asked to submit documents sees only that request, not the draft meeting.
 func TestSubmissionFromRequestToApproval(t *testing.T) {
 	r := servertest.New(t)
-	secretary, unit := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	unit := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	unit.signIn(r, servertest.Delegate, false)
 	id, err := secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Phiên họp tháng 12"})
@@ -28,7 +29,8 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 		v := unit.MeetingAdmin.SubmissionsDue()
 		return len(v) == 1 && v[0].Title == "Đề án" && v[0].Overdue
 	})
-	if v := secretary.MeetingAdmin.MeetingEditorView(id); len(v.Submissions) != 1 || !v.Submissions[0].Overdue || len(unit.Agenda.Meetings().Upcoming) != 0 {
+	v := secretary.MeetingAdmin.MeetingEditorView(id)
+	if len(v.Submissions) != 1 || !v.Submissions[0].Overdue || len(unit.Agenda.Meetings().Upcoming) != 0 {
 		t.Errorf("the secretary sees %+v, the unit sees %+v", v.Submissions, unit.Agenda.Meetings().Upcoming)
 	}
 	unit.MeetingAdmin.SubmitDocument(id, item, samplePDF("Đề án", 3))

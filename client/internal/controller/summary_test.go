@@ -21,7 +21,10 @@ func (d *testDevice) annotatedPages(meetingID string) (out []notesummary.Page) {
 func TestSpeakingNoteWrittenOfflineIsFoundAndSurvivesARestore(t *testing.T) {
 	const text = "Đề nghị sửa chữa trạm y tế"
 	b := newInkFixtureIn(t, servertest.New(t))
-	d, id, item, backup := b.reader, b.meeting.id, b.meeting.item, b.room.Backup()
+	d := b.reader
+	id := b.meeting.id
+	item := b.meeting.item
+	backup := b.room.Backup()
 	isOnServer := func() bool {
 		own, _ := b.room.Services().Notes.Notes(t.Context(), servertest.Delegate, id)
 		return own.SpeakingNote(item) == text && d.Device.SessionView().PendingCommandCount == 0

@@ -49,7 +49,8 @@ func TestTaskLifecycle(t *testing.T) {
 	r := servertest.New(t)
 	r.AdvanceClock(time.Date(2040, 1, 30, 9, 0, 0, 0, workday.VietnamTimeZone).Sub(r.Now())) // a Monday
 	holidays := workday.HolidaySchedule{OfficialNotice: "Thông báo số 12/TB-BNV", DatesOff: []string{"2040-02-10", "2040-02-13", "2040-02-14", "2040-02-15", "2040-02-16"}}
-	if err := r.Services().Registry.Roster().Do(context.Background(), roster.Actor{IsOwner: true}, roster.SetDaysOff{Year: 2040, Notice: holidays}); err != nil {
+	err := r.Services().Registry.Roster().Do(context.Background(), roster.Actor{IsOwner: true}, roster.SetDaysOff{Year: 2040, Notice: holidays})
+	if err != nil {
 		t.Fatal(err)
 	}
 	c := &taskScenario{T: t, room: r, secretary: startDevice(t, t.TempDir()), assignee: startDevice(t, t.TempDir())}

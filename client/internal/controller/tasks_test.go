@@ -14,7 +14,8 @@ import (
 // Task steps made offline, with a restart in between, each arrive exactly once.
 func TestTaskCommandsWorkOffline(t *testing.T) {
 	r := servertest.New(t)
-	secretary, dir := startDevice(t, t.TempDir()), t.TempDir()
+	secretary := startDevice(t, t.TempDir())
+	dir := t.TempDir()
 	d := startDevice(t, dir)
 	secretary.signIn(r, servertest.Secretary, false)
 	d.signIn(r, servertest.Delegate, false)

@@ -103,7 +103,8 @@ func BenchmarkTapToPage(b *testing.B) {
 				if d != nil {
 					d.Device.Close()
 				}
-				d, page = openOnNewDevice(b, at.String(), m), pages
+				d = openOnNewDevice(b, at.String(), m)
+				page = pages
 			}
 			taps = append(taps, d.measurePageTurn(m, page))
 			limits = append(limits, line.measureTransfer(b, len(kept(page))))

@@ -17,7 +17,8 @@ import (
 
 func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 	r := servertest.New(t)
-	secretary, other := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary := startDevice(t, t.TempDir())
+	other := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 1)
 	_, err := secretary.MeetingAdmin.AddItem(m.id, desk.ItemForm{Title: "Nội dung sau", Kind: meeting.ItemDiscuss, PlannedMinutes: 10}, "")

@@ -29,7 +29,8 @@ func (d *testDevice) changeOrg(c org.Change) error {
 }
 
 func TestWorkbookMovesUnitsToAnotherRoom(t *testing.T) {
-	source, target := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	source := startDevice(t, t.TempDir())
+	target := startDevice(t, t.TempDir())
 	source.signIn(servertest.New(t), servertest.Secretary, false)
 	target.signIn(servertest.New(t), servertest.Secretary, false)
 	source.mustSucceed(source.changeOrg(org.Change{Units: []org.Unit{{ID: "a", Name: "Xã"}, {ID: "b", Parent: "a", Name: "Phòng"}}, Positions: []org.Position{{Person: servertest.Chair, Unit: "a"}}}))

@@ -99,7 +99,8 @@ func TestTwoTabsShareOneSecretBallot(t *testing.T) {
 	if err := other.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}); device.ErrorCode(err) != "conflict" {
 		t.Errorf("the second ballot: %q", err)
 	}
-	one, two := h.savedBallot(h.member), h.savedBallot(other)
+	one := h.savedBallot(h.member)
+	two := h.savedBallot(other)
 	if len(one.Seed) == 0 || !bytes.Equal(one.Seed, two.Seed) || !slices.Equal(two.Ballot.Marks, []int{1}) {
 		t.Errorf("drawn: %v and %v", one.Ballot, two.Ballot)
 	}

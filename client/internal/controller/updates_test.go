@@ -34,7 +34,8 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 		v := secretary.MeetingAdmin.MeetingEditorView(id)
 		return len(v.Items[0].Documents) == 1 && v.Status.PendingCommands == 0
 	})
-	tablet, phone := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	tablet := startDevice(t, t.TempDir())
+	phone := startDevice(t, t.TempDir())
 	for _, d := range []*testDevice{tablet, phone} {
 		d.signIn(r, servertest.Delegate, false)
 		d.waitFor("a meeting never looked at", func() bool {
@@ -104,7 +105,8 @@ func TestReadingListPriority(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	far, near := publishFutureMeeting(secretary), publishFutureMeeting(secretary)
+	far := publishFutureMeeting(secretary)
+	near := publishFutureMeeting(secretary)
 	f := secretary.MeetingAdmin.MeetingEditorView(near).Form
 	f.Starts = time.Now().Add(24 * time.Hour)
 	secretary.mustSucceed(secretary.Device.Submit(near, meeting.Describe{Description: f.Description()}))
@@ -146,8 +148,10 @@ func TestReadingListPriority(t *testing.T) {
 
 func TestFirstViewWhileOfflineHidesNoLaterChange(t *testing.T) {
 	t.Parallel()
-	r, dir := servertest.New(t), t.TempDir()
-	secretary, tablet := startDevice(t, t.TempDir()), startDevice(t, dir)
+	r := servertest.New(t)
+	dir := t.TempDir()
+	secretary := startDevice(t, t.TempDir())
+	tablet := startDevice(t, dir)
 	secretary.signIn(r, servertest.Secretary, false)
 	id := publishFutureMeeting(secretary)
 	tablet.signIn(r, servertest.Delegate, false)

@@ -13,7 +13,8 @@ import (
 // Access to a document includes the pages and annotations of its earlier versions.
 func TestEarlierVersionsStayReadable(t *testing.T) {
 	b := newInkFixture(t)
-	id, d := b.meeting.id, b.reader
+	id := b.meeting.id
+	d := b.reader
 	d.mustSucceed(d.Annotations.AddStroke(id, d.Annotations.Ink(id).Target, penStroke(t, 10, 10)))
 	d.waitFor("taken", func() bool { return d.Annotations.Ink(id).PendingCommandCount == 0 })
 	b.secretary.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF("Báo cáo (sửa)", 5))
@@ -30,14 +31,16 @@ func TestEarlierVersionsStayReadable(t *testing.T) {
 		}
 		at := agenda.Position{Item: b.meeting.item, Place: meeting.PageRef{Document: b.meeting.doc, Version: v.Number, Page: 1}}
 		d.waitFor("where the places of the first are", func() bool { return d.Annotations.InkAt(id, at).Private.CountOnPage(1) > 0 }) // the page looks the same
-		if got := d.Annotations.InkAt(id, at); got.Private.CountOnPage(1) != 1 || got.Target.Version != v.Number || got.CanWriteSharedLayer {
+		got := d.Annotations.InkAt(id, at)
+		if got.Private.CountOnPage(1) != 1 || got.Target.Version != v.Number || got.CanWriteSharedLayer {
 			t.Errorf("ink on version %d: %d strokes, %+v", v.Number, got.Private.CountOnPage(1), got.Target)
 		}
 	}
 	if _, none := d.Reader.Versions(id, b.meeting.item, "none"); none != nil {
 		t.Errorf("versions of an unknown document: %+v", none)
 	}
-	if got := d.Reader.ViewAt(id, agenda.Position{Item: b.meeting.item, Place: meeting.PageRef{Document: b.meeting.doc, Version: 9, Page: 1}}); !got.Position.IsZero() {
+	got := d.Reader.ViewAt(id, agenda.Position{Item: b.meeting.item, Place: meeting.PageRef{Document: b.meeting.doc, Version: 9, Page: 1}})
+	if !got.Position.IsZero() {
 		t.Errorf("view at an invalid position: %+v", got.Position)
 	}
 }

@@ -34,7 +34,8 @@ func TestVoteSettingsRoundTrip(t *testing.T) {
 			f := votes.VoteForm{Question: "?", Template: template, Mode: mode, Options: []string{"A", "B"}, Seats: 1}
 			c := votes.VoteSettings{AnswerSetName: poll.AnswerSetOpinion, Electors: meeting.Members, AllowChanges: true, AllowRemarks: true, WaitForDisconnected: true}
 			f.Settings = &c
-			if err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f); (err != nil) != (template.IsWrittenOpinion() && mode == poll.Secret) {
+			err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f)
+			if (err != nil) != (template.IsWrittenOpinion() && mode == poll.Secret) {
 				t.Errorf("%s %s: %q", template, mode, err)
 			}
 		}

@@ -54,7 +54,8 @@ func newVoteFixture(t *testing.T, form votes.VoteForm) *voteFixture {
 	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", form))
 	h.secretary.waitFor("prepared", func() bool { return h.secretary.MeetingAdmin.MeetingEditorView(h.id).Status.PendingCommands == 0 })
 	h.voteRef = agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: "v1"}
-	h.chair, h.member = startVoter(t, t.TempDir(), 0), startVoter(t, h.memberCacheDir, 0)
+	h.chair = startVoter(t, t.TempDir(), 0)
+	h.member = startVoter(t, h.memberCacheDir, 0)
 	h.chair.signIn(h.room, servertest.Chair, false)
 	h.member.signIn(h.room, servertest.Delegate, false)
 	return h
@@ -153,7 +154,8 @@ func TestNamedVote(t *testing.T) {
 	})
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.RemindVoters{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	h.chair.waitFor("reminded", func() bool { b, _ := h.chair.Votes.Ballot(h.voteRef); return b.ReminderCount == 1 })
-	if b, _ := h.member.Votes.Ballot(h.voteRef); !b.MayChangeBallot || b.MayVote || b.OwnBallot == nil || b.OwnBallot.Marks[0] != 1 || b.CountedAt.IsZero() {
+	b, _ := h.member.Votes.Ballot(h.voteRef)
+	if !b.MayChangeBallot || b.MayVote || b.OwnBallot == nil || b.OwnBallot.Marks[0] != 1 || b.CountedAt.IsZero() {
 		t.Errorf("the voter sees %+v", b)
 	}
 	h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}))
@@ -211,7 +213,8 @@ func TestSecretBallotIsInPublishedList(t *testing.T) {
 	}
 	again, err := h.secretary.Votes.RepeatVote(h.voteRef, true)
 	h.secretary.mustSucceed(err)
-	if all := h.secretary.Votes.ListVotes(h.id).Votes; len(all) != 2 || all[1].Mode != poll.NamesShownLive || all[1].EarlierRounds != 1 || all[1].VoteRef != again {
+	all := h.secretary.Votes.ListVotes(h.id).Votes
+	if len(all) != 2 || all[1].Mode != poll.NamesShownLive || all[1].EarlierRounds != 1 || all[1].VoteRef != again {
 		t.Errorf("repeated openly: %+v", all)
 	}
 	// A second tap on "repeat vote", on any device, must not create a third vote. After the repeated vote has opened,
@@ -237,7 +240,8 @@ func TestWifiLostWhileVoting(t *testing.T) {
 			h.room.Stop()
 			h.member.waitFor("offline", func() bool { return h.member.Device.SessionView().ConnState == session.ConnOffline })
 			h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}))
-			if b, _ := h.member.Votes.Ballot(h.voteRef); b.BallotState != votes.BallotWaitingForConnection || len(h.member.Votes.ActiveBallots()) != 1 {
+			b, _ := h.member.Votes.Ballot(h.voteRef)
+			if b.BallotState != votes.BallotWaitingForConnection || len(h.member.Votes.ActiveBallots()) != 1 {
 				t.Errorf("without network: %+v", b)
 			} else if b.VotedCount != 0 {
 				t.Error("the turnout counts a ballot that was not sent")
@@ -354,7 +358,8 @@ func TestCancelledVote(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.openVote()
 	h.castBallot(h.member, 0)
-	if err := h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CancelVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Reason: " "}); device.ErrorCode(err) != string(meeting.NeedsReason) {
+	err := h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CancelVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Reason: " "})
+	if device.ErrorCode(err) != string(meeting.NeedsReason) {
 		t.Errorf("without reason: %q", err)
 	}
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CancelVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Reason: "Nhầm nội dung"}))
@@ -391,7 +396,11 @@ func TestVoteReport(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	fetch := func(d *testDevice, form string) (data string, err error) {
 		got := make(chan struct{})
-		fetch(d, protocol.GetVoteRecord.At(h.voteRef.Args()...).Query("format", form), func(f protocol.File, c error) { data, err = string(f.Data), c; close(got) })
+		fetch(d, protocol.GetVoteRecord.At(h.voteRef.Args()...).Query("format", form), func(f protocol.File, c error) {
+			data = string(f.Data)
+			err = c
+			close(got)
+		})
 		<-got
 		return data, err
 	}
@@ -423,7 +432,9 @@ func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
 	}
 	waits := func(state meeting.VoteState) {
 		t.Helper()
-		r, next, shown := h.currentVoteRow(), h.secretary.Chair.ConsoleView(h.id).NextStep, h.secretary.Chair.Projector().Vote
+		r := h.currentVoteRow()
+		next := h.secretary.Chair.ConsoleView(h.id).NextStep
+		shown := h.secretary.Chair.Projector().Vote
 		if r.State != state || !r.HasPendingCommand || r.ResultIsPublic || next.Enabled || !next.AwaitingServerAnswer {
 			t.Errorf("%s, with the command pending: %+v, next %+v", state, r, next)
 		}
@@ -432,7 +443,8 @@ func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
 		}
 	}
 	away()
-	if err := h.secretary.Chair.PerformStep(h.id, h.secretary.Chair.ConsoleView(h.id).NextStep); !errors.Is(err, device.ErrCloseVoteOffline) {
+	err := h.secretary.Chair.PerformStep(h.id, h.secretary.Chair.ConsoleView(h.id).NextStep)
+	if !errors.Is(err, device.ErrCloseVoteOffline) {
 		t.Errorf("closing the vote offline: %v", err)
 	}
 	// A device that has not noticed the outage yet queues the command.

@@ -96,7 +96,8 @@ func (d *sessionScenario) compareItem(id meeting.ItemID, c meeting.Content) {
 		d.t.Errorf("item %s: %d questions answered, the ledger has %d", id, answered, d.expectedRecord.answeredQuestionCountByItem[id])
 	}
 	for _, v := range c.Votes {
-		got, want := expectedVoteCounts{presentCount: v.Result.Present}, *d.expectedRecord.votes[v.ID]
+		got := expectedVoteCounts{presentCount: v.Result.Present}
+		want := *d.expectedRecord.votes[v.ID]
 		for _, o := range v.Result.Options {
 			got.ballotCountByAnswer = append(got.ballotCountByAnswer, o.Count)
 		}

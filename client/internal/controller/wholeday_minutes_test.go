@@ -53,7 +53,8 @@ func normalizeMinutes(text string) string {
 		for to < len(lines) && strings.HasPrefix(lines[to], "- ") {
 			to++
 		}
-		if slices.Sort(lines[from:to]); to > from {
+		slices.Sort(lines[from:to])
+		if to > from {
 			from = to
 		}
 	}

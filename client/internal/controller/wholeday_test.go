@@ -329,7 +329,8 @@ func (d *sessionScenario) runVote(id meeting.VoteID, voters []meeting.PersonID) 
 	counted := &expectedVoteCounts{d.countPresentMembers(), make([]int, 3)}
 	d.expectedRecord.votes[id] = counted
 	for n, p := range voters {
-		own, choice := d.devices[p], min(n%5, 2)
+		own := d.devices[p]
+		choice := min(n%5, 2)
 		own.waitFor("the vote", func() bool { b, ok := own.Votes.Ballot(at); return ok && b.MayVote })
 		d.mustSucceed(own.Votes.CastBallot(at, poll.Ballot{Marks: []int{choice}}))
 		counted.ballotCountByAnswer[choice]++
@@ -425,7 +426,8 @@ func (d *sessionScenario) requestFloorOffline() {
 	}
 	d.room.Start()
 	d.chair.waitFor("both wishes", func() bool { return d.chair.Speakers.Floor(d.meetingID).QueueLength == 2 })
-	first, second := d.chair.Speakers.Floor(d.meetingID).Queue[0].ID, d.chair.Speakers.Floor(d.meetingID).Queue[1].ID
+	first := d.chair.Speakers.Floor(d.meetingID).Queue[0].ID
+	second := d.chair.Speakers.Floor(d.meetingID).Queue[1].ID
 	d.giveFloor(first, floor.NewPoint, 2)
 	d.giveFloor(second, floor.NewPoint, 2)
 }

@@ -56,7 +56,8 @@ func TestWorkGrowsLinearly(t *testing.T) {
 		"meetings": {{People: 4, Items: 2, Meetings: 325}, {People: 4, Items: 2, Meetings: 1300}},
 	} {
 		for _, user := range []meeting.PersonID{"van", "tuong", agendatest.Member(1)} {
-			small, large := workOf(t, sizes[0], user), workOf(t, sizes[1], user)
+			small := workOf(t, sizes[0], user)
+			large := workOf(t, sizes[1], user)
 			for work := range small {
 				if ratio := allocatedBytes(large[work]) / max(allocatedBytes(small[work]), 1024); ratio > limit {
 					t.Errorf("%s, for %s: four times the %s allocate %.1f times the bytes", work, user, name, ratio)
@@ -96,7 +97,8 @@ func medianTime(f func()) time.Duration {
 // BenchmarkLargeOffice logs what each command and view model costs the chair in a large office, and the ratio to a small one.
 // It also shows quadratic work that allocates nothing.
 func BenchmarkLargeOffice(b *testing.B) {
-	small, large := workOf(b, smallOffice, "tuong"), workOf(b, largeOffice, "tuong")
+	small := workOf(b, smallOffice, "tuong")
+	large := workOf(b, largeOffice, "tuong")
 	smallAgain := newOffice(b, agendatest.NewSitting(b, smallOffice), "tuong").models
 	largeAgain := newOffice(b, agendatest.NewSitting(b, largeOffice), "tuong").models
 	for _, name := range slices.Sorted(maps.Keys(small)) {

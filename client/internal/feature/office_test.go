@@ -47,10 +47,19 @@ func newOffice(t testing.TB, m *agendatest.Meeting, user meeting.PersonID) *offi
 	o.view.Memo = &memo.Table{}
 	d := devicetest.New(t, o.view, m.Now)
 	a := agenda.New(d)
-	o.device, o.reader = d, reader.New(d, a)
-	notes, desk, room := annotations.New(d, a, o.reader), desk.NewMeetingService(d), admin.NewRoomService(d)
-	ch, vo, roll, floor := chair.New(d, a, notes), votes.New(d, a, nil), rollcall.New(d), speakers.New(d)
-	official, polls, calls, minute := officialdocs.New(d), consultations.New(d, desk), requests.New(d), minutes.New(d)
+	o.device = d
+	o.reader = reader.New(d, a)
+	notes := annotations.New(d, a, o.reader)
+	desk := desk.NewMeetingService(d)
+	room := admin.NewRoomService(d)
+	ch := chair.New(d, a, notes)
+	vo := votes.New(d, a, nil)
+	roll := rollcall.New(d)
+	floor := speakers.New(d)
+	official := officialdocs.New(d)
+	polls := consultations.New(d, desk)
+	calls := requests.New(d)
+	minute := minutes.New(d)
 	o.models = map[string]func() any{
 		"meetings":     func() any { return a.Meetings() },
 		"agenda":       func() any { return a.Meeting("m") },

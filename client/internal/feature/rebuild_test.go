@@ -37,7 +37,8 @@ func (o *office) rebuilds(event func()) string {
 	o.buildAll()
 	var names []string
 	for name, n := range o.view.Memo.Builds() {
-		if n -= before[name]; n > 0 {
+		n -= before[name]
+		if n > 0 {
 			names = append(names, fmt.Sprint(name, " ", n))
 		}
 	}
@@ -91,7 +92,9 @@ func TestCheckInChangesOneRow(t *testing.T) {
 
 // play makes one random change. Most commands are valid at some time.
 func (o *office) play(t *testing.T, pick func(n int) int, step int) {
-	who, other, item := agendatest.Member(pick(6)), agendatest.Member(pick(6)), agendatest.Item(pick(4)/3)
+	who := agendatest.Member(pick(6))
+	other := agendatest.Member(pick(6))
+	item := agendatest.Item(pick(4) / 3)
 	tryAll := func(commands ...meeting.Command) {
 		c := commands[pick(len(commands))]
 		_ = slices.ContainsFunc([]meeting.PersonID{who, "tuong", "van"}, func(by meeting.PersonID) bool { return o.Execute(by, c) == nil })
@@ -106,7 +109,8 @@ func (o *office) play(t *testing.T, pick func(n int) int, step int) {
 		o.view.Roster.People = people
 	case 2:
 		o.view.MeetingList = slices.Clone(o.view.MeetingList)
-		o.view.MeetingList[0].Phase, o.view.MeetingList[1].Title = string(o.State.Phase), fmt.Sprint("Họp ", step)
+		o.view.MeetingList[0].Phase = string(o.State.Phase)
+		o.view.MeetingList[1].Title = fmt.Sprint("Họp ", step)
 		o.view.ClockOffset = time.Duration(pick(2)) * 7 * time.Second
 		o.view.Outbox = []replica.OutboxCommand{{Command: meeting.CloseVote{Item: item, Vote: "v"}}}[:pick(2)]
 	case 3:
@@ -147,7 +151,8 @@ func playRandomMeetings(t *testing.T, steps int, check func(*rapid.T, *office)) 
 
 func TestMemoisedModelsEqualFreshOnes(t *testing.T) {
 	playRandomMeetings(t, 40, func(rt *rapid.T, o *office) {
-		got, table := o.buildAll(), o.view.Memo
+		got := o.buildAll()
+		table := o.view.Memo
 		o.view.Memo = nil
 		for name, want := range o.buildAll() {
 			if !reflect.DeepEqual(got[name], want) {
@@ -161,7 +166,8 @@ func TestMemoisedModelsEqualFreshOnes(t *testing.T) {
 // asShown reduces the running times in a view model to the whole minutes that the screens show.
 func asShown(model any) any {
 	item := func(i agenda.ItemRow) agenda.ItemRow {
-		i.UsedTime, i.ExceedsPlannedTime = i.UsedTime.Truncate(time.Minute), false
+		i.UsedTime = i.UsedTime.Truncate(time.Minute)
+		i.ExceedsPlannedTime = false
 		return i
 	}
 	items := func(rows []agenda.ItemRow) (out []agenda.ItemRow) {
@@ -172,16 +178,20 @@ func asShown(model any) any {
 	}
 	switch m := model.(type) {
 	case agenda.MeetingView:
-		m.Now, m.Items = m.Now.Truncate(time.Minute), items(m.Items)
+		m.Now = m.Now.Truncate(time.Minute)
+		m.Items = items(m.Items)
 		return m
 	case desk.MeetingEditorView:
 		m.MeetingView = asShown(m.MeetingView).(agenda.MeetingView)
 		return m
 	case chair.ConsoleView:
-		m.MeetingView, m.TotalUsedTime = asShown(m.MeetingView).(agenda.MeetingView), 0
+		m.MeetingView = asShown(m.MeetingView).(agenda.MeetingView)
+		m.TotalUsedTime = 0
 		return m
 	case chair.ProjectorView:
-		m.Now, m.Item, m.Items = m.Now.Truncate(time.Minute), item(m.Item), items(m.Items)
+		m.Now = m.Now.Truncate(time.Minute)
+		m.Item = item(m.Item)
+		m.Items = items(m.Items)
 		return m
 	case reader.View:
 		m.ItemRow = item(m.ItemRow)
@@ -199,7 +209,8 @@ func TestModelsDoNotChangeBeforeTheNextTimedChange(t *testing.T) {
 		if o.State.Phase == meeting.Adjourned {
 			return // the check-in opens again at some time within a minute
 		}
-		before, now := o.buildAll(), o.Now
+		before := o.buildAll()
+		now := o.Now
 		o.wait(agenda.NextTimedChange(o.view, now) - time.Millisecond)
 		for name, after := range o.buildAll() {
 			if !reflect.DeepEqual(asShown(before[name]), asShown(after)) {
@@ -215,7 +226,9 @@ func TestForDecisionsKeepsWhatCommandsNeed(t *testing.T) {
 	playRandomMeetings(t, 40, func(rt *rapid.T, o *office) {
 		o.publish()
 		full := agenda.NewMeetingContext(o.view, "m", o.Now)
-		reduced, i, who := full.ForDecisions(), firstItem, agendatest.Member(2)
+		reduced := full.ForDecisions()
+		i := firstItem
+		who := agendatest.Member(2)
 		v, _ := o.State.Contents[i].FindVote("v")
 		if v.State != meeting.AcceptingBallots {
 			reduced = full.WithoutBallots()

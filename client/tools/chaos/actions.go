@@ -71,13 +71,15 @@ func (u *simulatedUser) voteAction(item string) userAction {
 }
 
 func (u *simulatedUser) inkAction(kind, document string, private bool, data jsonObject) userAction {
-	data["item"], data["document"] = runningItemID, document
+	data["item"] = runningItemID
+	data["document"] = document
 	stream := fmt.Sprintf("ink/%s/%s/%s", meetingID, runningItemID, document)
 	if private {
 		stream = "private_notes/" + meetingID
 	}
 	a := u.newAction(stream, kind, data)
-	a.documentID, a.isPrivate = document, private
+	a.documentID = document
+	a.isPrivate = private
 	return a
 }
 

@@ -119,7 +119,8 @@ func (f *clusterFaultInjector) killServer() error {
 // measureFailover records how soon the room answers again after the server that ran the room was killed. It discards
 // the measurement if the database stopped or restarted during that time.
 func (f *clusterFaultInjector) measureFailover() {
-	away, began := f.countDatabaseStopsAndRestarts(), time.Now()
+	away := f.countDatabaseStopsAndRestarts()
+	began := time.Now()
 	if err := f.room.waitHealthy(); err != nil {
 		f.recordFailure(err)
 	}

@@ -57,7 +57,8 @@ func (c *cluster) setUp(ctx context.Context, program string, skewClocks bool) er
 	}
 	env := []string{"PHONGHOP_DATABASE=" + c.database.url(), "PHONGHOP_FILES=" + files, "PHONGHOP_SECRET_KEY=the secret key of a cluster under test"}
 	for i := range c.runningByServerIndex {
-		host, name := loopbackAddress(i), fmt.Sprint("server", i+1)
+		host := loopbackAddress(i)
+		name := fmt.Sprint("server", i+1)
 		s := &server{binaryPath: program, dir: c.dir, name: name, dataDir: filepath.Join(c.dir, name), address: net.JoinHostPort(host, strconv.Itoa(c.port)), env: env}
 		s.args = []string{"--cluster", net.JoinHostPort(host, strconv.Itoa(clusterPort)), "--listen", net.JoinHostPort(host, "0")}
 		if skewClocks {
@@ -89,7 +90,8 @@ func loopbackAddress(serverIndex int) string { return fmt.Sprintf("127.0.0.%d", 
 func findFreePort(ctx context.Context, serverCount int) (int, error) {
 	var lc net.ListenConfig
 	for range 100 {
-		port, free := 0, true
+		port := 0
+		free := true
 		for i := range serverCount {
 			l, err := lc.Listen(ctx, "tcp", net.JoinHostPort(loopbackAddress(i), strconv.Itoa(port)))
 			if err != nil {
@@ -155,7 +157,8 @@ func (c *cluster) nextServerAddress() string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for range c.runningByServerIndex {
-		if c.nextServerIndex = (c.nextServerIndex + 1) % len(c.runningByServerIndex); c.runningByServerIndex[c.nextServerIndex] {
+		c.nextServerIndex = (c.nextServerIndex + 1) % len(c.runningByServerIndex)
+		if c.runningByServerIndex[c.nextServerIndex] {
 			break
 		}
 	}

@@ -131,14 +131,16 @@ func (t *failoverRun) blockReplication(ctx context.Context) error {
 
 func (t *failoverRun) injectStaleStandby(ctx context.Context) error {
 	roles := t.hostsByPatroniRole(ctx)
-	stale, current := roles["sync_standby"], roles["replica"]
+	stale := roles["sync_standby"]
+	current := roles["replica"]
 	if stale == nil || current == nil {
 		return fmt.Errorf("expected two standbys, found the roles %v", roles)
 	}
 	if err := t.powerOff(ctx, stale); err != nil {
 		return err
 	}
-	if err := waitFor(ctx, "a new synchronous standby", func() bool { return t.hostsByPatroniRole(ctx)["sync_standby"] == current }); err != nil {
+	err := waitFor(ctx, "a new synchronous standby", func() bool { return t.hostsByPatroniRole(ctx)["sync_standby"] == current })
+	if err != nil {
 		return err
 	}
 	if err := t.waitUntilWritesSucceed(ctx, t.primary); err != nil {
@@ -187,7 +189,8 @@ func (t *failoverRun) uploadDocumentThenKillPrimary(ctx context.Context) error {
 	if err := uploader.sendHTTPRequest(secretary.token, "POST", "/v1/documents?name=b.pdf", content.Bytes(), &file); err != nil {
 		return err
 	}
-	if err := t.room.sendCommand(secretary, "document.attach", jsonObject{"item": runningItemID, "document": id, "title": id, "hash": file.Hash, "name": "b.pdf"}); err != nil {
+	err := t.room.sendCommand(secretary, "document.attach", jsonObject{"item": runningItemID, "document": id, "title": id, "hash": file.Hash, "name": "b.pdf"})
+	if err != nil {
 		return err
 	}
 	t.finalCheck = func(ctx context.Context) error {
@@ -267,7 +270,8 @@ func (t *failoverRun) injectLossOfOnlyStandby(ctx context.Context) error {
 	if err := runSteps(ctx, scriptStep{t.primary, "alone", ""}); err != nil {
 		return err
 	}
-	if err := errors.Join(t.waitUntilWritesSucceed(ctx, t.primary), t.expectStatus(ctx, t.primary, "ALONE"), t.powerOn(ctx, standby)); err != nil {
+	err := errors.Join(t.waitUntilWritesSucceed(ctx, t.primary), t.expectStatus(ctx, t.primary, "ALONE"), t.powerOn(ctx, standby))
+	if err != nil {
 		return err
 	}
 	if err := runSteps(ctx, scriptStep{standby, "start", ""}, scriptStep{t.primary, "sync", ""}); err != nil {
@@ -284,7 +288,8 @@ func (t *failoverRun) expectStatus(ctx context.Context, h *testHost, want string
 }
 
 func (t *failoverRun) promoteManually(ctx context.Context) error {
-	old, standby := t.primary, t.otherHosts(t.primary)[0]
+	old := t.primary
+	standby := t.otherHosts(t.primary)[0]
 	err := runSteps(ctx, scriptStep{standby, "promote --fenced", "still running"}, scriptStep{old, "standby", "not a running primary"})
 	if err = errors.Join(err, t.powerOff(ctx, old)); err != nil {
 		return err

@@ -174,7 +174,8 @@ func (d *deployment) otherHosts(except *testHost) []*testHost {
 // nextReachableHost returns the next reachable host in round-robin order.
 func (d *deployment) nextReachableHost() (h *testHost) {
 	for range d.hosts {
-		if h = d.hosts[int(d.nextHostIndex.Add(1))%len(d.hosts)]; h.reachable.Load() {
+		h = d.hosts[int(d.nextHostIndex.Add(1))%len(d.hosts)]
+		if h.reachable.Load() {
 			break
 		}
 	}

@@ -112,7 +112,8 @@ func (h *testHost) boot(ctx context.Context, program string) error {
 		echo ready
 		sleep infinity & wait`
 	cmd := exec.CommandContext(context.WithoutCancel(ctx), "nsenter", "--net=/run/netns/"+h.name, "sh", "-ec", script, "init", h.rootDir, filepath.Join(h.logDir, h.name+"-postgresql")) //nolint:gosec // the test's own
-	cmd.SysProcAttr, cmd.Stderr = &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWPID | syscall.CLONE_NEWIPC | syscall.CLONE_NEWNS}, os.Stderr
+	cmd.SysProcAttr = &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWPID | syscall.CLONE_NEWIPC | syscall.CLONE_NEWNS}
+	cmd.Stderr = os.Stderr
 	out, err := cmd.StdoutPipe()
 	if err != nil {
 		return err
@@ -232,7 +233,8 @@ func (h *testHost) addLatency(ctx context.Context) error {
 func (h *testHost) restoreNetwork(ctx context.Context) error {
 	err := h.setFirewallRules(ctx, "", "")
 	if h.removeLatency != nil {
-		err, h.removeLatency = errors.Join(err, h.removeLatency(ctx)), nil
+		err = errors.Join(err, h.removeLatency(ctx))
+		h.removeLatency = nil
 	}
 	h.reachable.Store(h.init != nil)
 	return err

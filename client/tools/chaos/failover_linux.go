@@ -56,7 +56,9 @@ func (cfg config) runInSandbox() error {
 	runtime.LockOSThread() // Pdeathsig is tied to the parent's OS thread
 	defer runtime.UnlockOSThread()
 	cmd := exec.CommandContext(ctx, "/proc/self/exe", os.Args[1:]...) //nolint:gosec // this program
-	cmd.Env, cmd.Stdout, cmd.Stderr = append(os.Environ(), sandboxLogDirEnv+"="+logs), os.Stdout, os.Stderr
+	cmd.Env = append(os.Environ(), sandboxLogDirEnv+"="+logs)
+	cmd.Stdout = os.Stdout
+	cmd.Stderr = os.Stderr
 	cmd.SysProcAttr = &syscall.SysProcAttr{
 		Cloneflags: syscall.CLONE_NEWPID | syscall.CLONE_NEWNET, Unshareflags: syscall.CLONE_NEWNS, Pdeathsig: syscall.SIGKILL, Setsid: true,
 	}
@@ -103,7 +105,8 @@ func (cfg config) runFailoverCases(ctx context.Context, logDir string) error {
 		some := slices.DeleteFunc(slices.Clone(cases), func(c failoverCase) bool { return c.hostCount != size })
 		if len(some) > 0 {
 			more, failed := cfg.runCasesOnNewDeployment(ctx, logDir, size, some)
-			results, err = append(results, more...), errors.Join(err, failed)
+			results = append(results, more...)
+			err = errors.Join(err, failed)
 		}
 	}
 	if passed := printResults(results); passed < len(cases) {
@@ -177,7 +180,8 @@ func (t *failoverRun) run(ctx context.Context, p config, baseRoom *testRoom, c f
 	if err != nil {
 		return caseResult{}, err
 	}
-	t.violations.countByKind, t.probe = map[ledger.Kind]int{}, &databaseCommitProbe{}
+	t.violations.countByKind = map[ledger.Kind]int{}
+	t.probe = &databaseCommitProbe{}
 	var began, ended time.Time
 	err = r.runClients(ctx, func(ctx context.Context) error {
 		defer t.startMonitors(ctx, p)()
@@ -239,12 +243,14 @@ func (t *failoverRun) connectDevices(p config, baseRoom *testRoom) (r *testRun, 
 		}
 		if i == len(baseRoom.people)-1 {
 			s := newMinimalProtocolClient(player)
-			r.minimalProtocolClients, r.clients = append(r.minimalProtocolClients, s), append(r.clients, s)
+			r.minimalProtocolClients = append(r.minimalProtocolClients, s)
+			r.clients = append(r.clients, s)
 			continue
 		}
 		d := newDevice(player)
 		d.neverRestarts = true
-		r.devices, r.clients = append(r.devices, d), append(r.clients, d)
+		r.devices = append(r.devices, d)
+		r.clients = append(r.clients, d)
 		if i < len(t.hosts) {
 			t.deviceByOnlyReachableHost[t.hosts[i]] = d
 		}
@@ -365,7 +371,8 @@ func acksBetween(acks []ledger.AcknowledgedCommand, from, to time.Time, client s
 func longestGapBetweenAcks(acks []ledger.AcknowledgedCommand, from, to time.Time) (longest time.Duration) {
 	for _, a := range acks {
 		if a.ReceivedAt.After(from) && a.ReceivedAt.Before(to) {
-			longest, from = max(longest, a.ReceivedAt.Sub(from)), a.ReceivedAt
+			longest = max(longest, a.ReceivedAt.Sub(from))
+			from = a.ReceivedAt
 		}
 	}
 	return max(longest, to.Sub(from))
@@ -380,7 +387,8 @@ type caseResult struct {
 }
 
 func (r caseResult) String() string {
-	ratio, note := r.deviceOutage.Seconds()/r.databaseOutage.Seconds(), ""
+	ratio := r.deviceOutage.Seconds() / r.databaseOutage.Seconds()
+	note := ""
 	if ratio > 1.3 {
 		note = " (target: at most 1.3)"
 	}

@@ -92,7 +92,8 @@ func (p *postgres) url() string { return "postgres:///city?user=phonghop&host=" 
 
 func (p *postgres) newCommand(ctx context.Context, name string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, filepath.Join(p.binDir, name), args...) //nolint:gosec // PostgreSQL's own programs
-	cmd.SysProcAttr, cmd.Dir = &syscall.SysProcAttr{Setpgid: true, Credential: p.credential}, p.dir
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Credential: p.credential}
+	cmd.Dir = p.dir
 	return cmd
 }
 
@@ -128,7 +129,8 @@ func (p *postgres) start(ctx context.Context) error {
 		}
 		ended := make(chan struct{})
 		p.mu.Lock()
-		p.processGroup, p.exited = cmd.Process.Pid, ended
+		p.processGroup = cmd.Process.Pid
+		p.exited = ended
 		p.mu.Unlock()
 		go func() { _ = cmd.Wait(); close(ended) }()
 		for alive := true; alive && time.Now().Before(until); {
@@ -149,7 +151,8 @@ func (p *postgres) start(ctx context.Context) error {
 // kill sends SIGKILL to the process group and waits for the exit.
 func (p *postgres) kill() {
 	p.mu.Lock()
-	group, ended := p.processGroup, p.exited
+	group := p.processGroup
+	ended := p.exited
 	p.mu.Unlock()
 	if group != 0 {
 		_ = syscall.Kill(-group, syscall.SIGKILL) // it may have exited already

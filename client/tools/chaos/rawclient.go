@@ -43,7 +43,8 @@ func (rc *minimalProtocolClient) generateLoad(ctx context.Context, nextPause fun
 
 // runConnection sends commands over one connection until it ends.
 func (rc *minimalProtocolClient) runConnection(ctx context.Context, ws *websocket.Conn, nextPause func() time.Duration) {
-	ended, welcome := make(chan struct{}), make(chan struct{})
+	ended := make(chan struct{})
+	welcome := make(chan struct{})
 	ignoreAnswers := make(chan struct{})
 	rc.room.openSocketCount.Add(1)
 	go func() {

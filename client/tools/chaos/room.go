@@ -267,7 +267,8 @@ func (tr *testRoom) dial(p person, client, url string, streams ...string) (*webs
 	for _, s := range streams {
 		at = append(at, jsonObject{"stream": s})
 	}
-	if err := ws.WriteJSON(jsonObject{"type": "hello", "version": 2, "client_id": client, "program": "faults", "stream_positions": at}); err != nil {
+	err = ws.WriteJSON(jsonObject{"type": "hello", "version": 2, "client_id": client, "program": "faults", "stream_positions": at})
+	if err != nil {
 		return nil, errors.Join(err, ws.Close())
 	}
 	return ws, nil

@@ -201,7 +201,8 @@ func (r *testRun) audit(v *violationSummary) error {
 func (r *testRun) resendAnsweredCommands(backupTime time.Time) (count int, err error) {
 	each := func(p simulatedUser, client string) {
 		n, failed := r.room.resendAnsweredCommands(p.user, client, backupTime)
-		count, err = count+n, errors.Join(err, failed)
+		count = count + n
+		err = errors.Join(err, failed)
 	}
 	for _, s := range r.minimalProtocolClients {
 		each(s.simulatedUser, s.clientID)

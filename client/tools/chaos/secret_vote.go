@@ -37,7 +37,9 @@ func (tr *testRoom) startSecretVote(ctx context.Context, period time.Duration, r
 		return nil, err
 	}
 	for _, p := range tr.people[1:] { // the secretary is not a member
-		wait, mark, seed := time.Duration(random.Int64N(int64(period))), random.IntN(2), make([]byte, ballot.SeedSize)
+		wait := time.Duration(random.Int64N(int64(period)))
+		mark := random.IntN(2)
+		seed := make([]byte, ballot.SeedSize)
 		for i := range seed {
 			seed[i] = byte(random.Uint32()) //nolint:gosec // any bits
 		}
@@ -119,7 +121,8 @@ func (v *secretVote) closeAndVerify(ctx context.Context) error {
 	if v.failure != nil {
 		return v.failure
 	}
-	if err := v.room.sendCommand(v.room.chair(), "vote.close", jsonObject{"item": secretVoteItemID, "vote": secretVoteRef.Vote}); err != nil {
+	err := v.room.sendCommand(v.room.chair(), "vote.close", jsonObject{"item": secretVoteItemID, "vote": secretVoteRef.Vote})
+	if err != nil {
 		return err
 	}
 	return retry(ctx, func() error {

@@ -54,7 +54,8 @@ func newServer(ctx context.Context, program, dir string) (*server, error) {
 	if err := os.Mkdir(room, 0o700); err != nil {
 		return nil, err
 	}
-	s.dataDir, s.disk = filepath.Join(room, "data"), newFullDiskSimulator(room, s)
+	s.dataDir = filepath.Join(room, "data")
+	s.disk = newFullDiskSimulator(room, s)
 	return s, nil
 }
 
@@ -82,7 +83,9 @@ func (s *server) start() error {
 	}
 	ended := make(chan struct{})
 	s.mu.Lock()
-	s.process, s.exited, s.killed = cmd.Process, ended, false
+	s.process = cmd.Process
+	s.exited = ended
+	s.killed = false
 	s.mu.Unlock()
 	go func() { _ = cmd.Wait(); close(ended) }()
 	return nil
@@ -100,7 +103,8 @@ func (s *server) environment() []string {
 func (s *server) kill() {
 	s.mu.Lock()
 	s.killed = true
-	process, ended := s.process, s.exited
+	process := s.process
+	ended := s.exited
 	s.mu.Unlock()
 	if process != nil {
 		_ = process.Kill()

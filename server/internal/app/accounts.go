@@ -93,18 +93,21 @@ func (s *Services) unlockAdministrator(ctx context.Context, nameOrID string) (Un
 			matches = []roster.Person{p}
 			break
 		}
-		if all = append(all, fmt.Sprintf("%s (%s)", p.ID, p.Name)); text.FoldedForm(p.Name) == text.FoldedForm(nameOrID) {
+		all = append(all, fmt.Sprintf("%s (%s)", p.ID, p.Name))
+		if text.FoldedForm(p.Name) == text.FoldedForm(nameOrID) {
 			matches = append(matches, p)
 		}
 	}
 	if len(matches) != 1 {
 		return UnlockResult{}, fmt.Errorf("%q does not name exactly one administrator; use one of these IDs: %s", nameOrID, strings.Join(all, ", "))
 	}
-	p, pin := matches[0], temporaryPIN()
+	p := matches[0]
+	pin := temporaryPIN()
 	if err := s.Accounts.RequireHomeRoom(ctx, p.ID); err != nil { // before the log records an unlock
 		return UnlockResult{}, err
 	}
-	if err := s.AuditLog.RecordSignIn(ctx, protocol.SignInRecord{What: protocol.ConsoleUnlock, Person: string(p.ID), Name: p.Name}, ""); err != nil {
+	err := s.AuditLog.RecordSignIn(ctx, protocol.SignInRecord{What: protocol.ConsoleUnlock, Person: string(p.ID), Name: p.Name}, "")
+	if err != nil {
 		return UnlockResult{}, err
 	}
 	if err := s.Accounts.ResetFromConsole(ctx, p.ID, pin); err != nil {
@@ -134,7 +137,8 @@ func (s *Services) LockUnusedAccounts(ctx context.Context) error {
 	if !s.Clock.AllowsDeletion() {
 		return nil
 	}
-	old, countFrom := map[roster.PersonID]time.Time{}, map[roster.PersonID]time.Time{}
+	old := map[roster.PersonID]time.Time{}
+	countFrom := map[roster.PersonID]time.Time{}
 	file, ok, err := s.KV.Open(ctx, unusedSinceKey)
 	if err == nil && ok {
 		err = json.Unmarshal(file.Data, &old)
@@ -142,7 +146,8 @@ func (s *Services) LockUnusedAccounts(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	state, now := s.Registry.Roster().State(), s.Registry.Now().UTC().Truncate(time.Second)
+	state := s.Registry.Roster().State()
+	now := s.Registry.Now().UTC().Truncate(time.Second)
 	limit := state.Profile.Policy().UnusedAccountLimit
 	for id := range state.People {
 		if limit > 0 && !state.Locked[id] {

@@ -60,7 +60,8 @@ func (s *Server) addressesForBindIP(bindIP net.IP, port int) []discovery.Address
 // the connection's local address. The local address is not suitable if the operator configured a host name. It is also
 // not suitable if the connection comes from this machine, goes through a container network or VPN, or uses IPv6.
 func (s *Server) advertisedAddress(local, remote netip.Addr) string {
-	local, remote = local.Unmap().WithZone(""), remote.Unmap().WithZone("")
+	local = local.Unmap().WithZone("")
+	remote = remote.Unmap().WithZone("")
 	if len(s.options.HostNames) == 0 && s.options.Cluster.Host == "" && local != remote && local.Is4() && !slices.ContainsFunc(s.localAddresses(), func(p pki.LocalAddr) bool { return p.IsVirtual && p.Addr == local }) {
 		return ""
 	}
@@ -95,7 +96,8 @@ func (s *Server) localAddresses() []pki.LocalAddr {
 	defer s.localAddressCache.Unlock()
 	if now := time.Now(); s.localAddressCache.fetchedAt.IsZero() || now.Sub(s.localAddressCache.fetchedAt) > addressCacheTTL {
 		if all, err := pki.Addresses(); err == nil {
-			s.localAddressCache.addrs, s.localAddressCache.fetchedAt = all, now
+			s.localAddressCache.addrs = all
+			s.localAddressCache.fetchedAt = now
 		}
 	}
 	return s.localAddressCache.addrs

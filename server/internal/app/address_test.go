@@ -16,7 +16,8 @@ func TestAdvertisedAddress(t *testing.T) {
 	}
 	defer func() { _ = l.Close() }()
 	l = fixedPortListener{l}
-	docker, lan := netip.MustParseAddr("172.17.0.1"), netip.MustParseAddr("192.168.1.10")
+	docker := netip.MustParseAddr("172.17.0.1")
+	lan := netip.MustParseAddr("192.168.1.10")
 	s := &Server{listener: l, dataDir: &DataDir{}}
 	s.localAddressCache = addressCache{fetchedAt: time.Now().Add(time.Hour), addrs: []pki.LocalAddr{{Addr: lan}, {Addr: docker, IsVirtual: true}}}
 	for name, test := range map[string]struct{ local, remote, want string }{
@@ -36,7 +37,8 @@ func TestAdvertisedAddress(t *testing.T) {
 	if got := s.urlForEmails(); got != "https://192.168.1.10:8443" {
 		t.Errorf("in e-mails: %q", got)
 	}
-	if s.options.TrustedProxies = []netip.Prefix{netip.PrefixFrom(docker, 32)}; s.urlForEmails() != "" {
+	s.options.TrustedProxies = []netip.Prefix{netip.PrefixFrom(docker, 32)}
+	if s.urlForEmails() != "" {
 		t.Errorf("in e-mails behind a proxy: %q", s.urlForEmails())
 	}
 	s.options.HostNames = []string{"hop.ubnd.gov.vn"}

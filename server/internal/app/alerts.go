@@ -21,10 +21,12 @@ func (f *DataDir) maintenanceAlerts(backups *backup.Scheduler) *protocol.Mainten
 	out := protocol.MaintenanceAlerts{Damaged: f.Documents.DamagedHashes(), Ballots: f.DamagedBallotDBPath != "" && time.Since(f.openedAt) < damagedBallotDBAlertDuration}
 	if backups != nil {
 		if last, problem := backups.Status(); problem != backup.OK {
-			out.Backup, out.LastBackup = string(problem), last
+			out.Backup = string(problem)
+			out.LastBackup = last
 		}
 	}
-	out.RecoverySheet, out.LogMismatch = backup.IsKeyUnconfirmed(f.Path), f.logChecker.hasMismatch.Load()
+	out.RecoverySheet = backup.IsKeyUnconfirmed(f.Path)
+	out.LogMismatch = f.logChecker.hasMismatch.Load()
 	if out.Backup == "" && !out.RecoverySheet && !out.LogMismatch && len(out.Damaged) == 0 && !out.Ballots {
 		return nil
 	}
@@ -41,9 +43,12 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 	if backups == nil {
 		return
 	}
-	backups.RoomID, backups.Activity, backups.Now = f.RoomID, f.activity, f.Clock.Now
+	backups.RoomID = f.RoomID
+	backups.Activity = f.activity
+	backups.Now = f.Clock.Now
 	f.Erasure.ListBackups = backups.ListContents
-	backups.OnChange, backups.OnDamaged = f.Registry.NotifyListChanged, f.Documents.Reverify
+	backups.OnChange = f.Registry.NotifyListChanged
+	backups.OnDamaged = f.Documents.Reverify
 	gauge("phonghop_backup_last_timestamp_seconds", "Unix time of the last successful backup, or 0 if there is none.", func() float64 {
 		last, _ := backups.Status()
 		return float64(max(0, last.Unix()))

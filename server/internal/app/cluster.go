@@ -63,7 +63,8 @@ func (d directoryWithFullRoomLinks) RemoteMeetings(person roster.PersonID) []pro
 			to.HostPort = d.options.Cluster.SharedPort
 		case d.options.Cluster.Host != "" && len(d.options.HostNames) > 0:
 			// The other room's certificate does not cover this room's host name.
-			to.Host, to.HostPort = d.options.HostNames[0], to.Port
+			to.Host = d.options.HostNames[0]
+			to.HostPort = to.Port
 		}
 	}
 	return meetings

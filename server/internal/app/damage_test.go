@@ -154,7 +154,8 @@ func TestServerStopsOnDamagedDatabase(t *testing.T) {
 		t.Errorf("Run returned %v, want ErrDamaged", err)
 	}
 	mustClose(t, f)
-	if again, err := app.Open(t.Context(), app.RoomStorageLocation{Dir: path}, slog.New(slog.DiscardHandler)); !errors.Is(err, sqlite.ErrDamaged) {
+	again, err := app.Open(t.Context(), app.RoomStorageLocation{Dir: path}, slog.New(slog.DiscardHandler))
+	if !errors.Is(err, sqlite.ErrDamaged) {
 		t.Errorf("the next start: %v, %v", again, err)
 	}
 }

@@ -104,7 +104,8 @@ func (f *DataDir) open(ctx context.Context, location RoomStorageLocation, deps D
 	if f.RoomID, err = f.db.RoomID(ctx); err != nil {
 		return err
 	}
-	if deps.SecretKey = location.SecretKey; deps.SecretKey == (secretkey.Key{}) {
+	deps.SecretKey = location.SecretKey
+	if deps.SecretKey == (secretkey.Key{}) {
 		if deps.SecretKey, err = secretkey.Load(f.Path); err != nil {
 			return err
 		}
@@ -119,18 +120,24 @@ func (f *DataDir) open(ctx context.Context, location RoomStorageLocation, deps D
 		}
 		deps.Ballots = f.ballotStore
 	}
-	if f.documentTools = location.DocumentTools; f.documentTools == nil {
+	f.documentTools = location.DocumentTools
+	if f.documentTools == nil {
 		if f.documentTools, err = OpenDocumentTools(f.Path, location.Sandbox, log); err != nil {
 			return err
 		}
 		f.ownsDocumentTools = true
 	}
-	deps.Blobs, deps.Renderer, deps.Converter = blobs, f.documentTools.pdfPool, f.documentTools.converter
+	deps.Blobs = blobs
+	deps.Renderer = f.documentTools.pdfPool
+	deps.Converter = f.documentTools.converter
 	if f.documentTools.ocr.IsAvailable() {
 		deps.Recognizer = f.documentTools.ocr
 	}
-	deps.DataDir, deps.TrustDir = f.Path, f.documentTools.trustDir
-	deps.ImageCacheDir, deps.Now, deps.Logger = filepath.Join(f.Path, "cache", "pages"), location.Now, log
+	deps.DataDir = f.Path
+	deps.TrustDir = f.documentTools.trustDir
+	deps.ImageCacheDir = filepath.Join(f.Path, "cache", "pages")
+	deps.Now = location.Now
+	deps.Logger = log
 	deps.ClockSource = location.ClockSource
 	if f.Services, err = NewServices(ctx, deps); err != nil {
 		return err

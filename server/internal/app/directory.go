@@ -236,14 +236,17 @@ func (s *Server) pollCluster(ctx context.Context) {
 // drops a request that the roster refuses, for example because that administrator has lost the role.
 func (f *DataDir) addConsentingGuests(ctx context.Context, log *slog.Logger) error {
 	for _, r := range f.directory.AcceptedRequests() {
-		room, actor := f.Registry.Roster().State(), roster.Actor{Person: r.By, Today: org.DateOf(f.Registry.Now())}
+		room := f.Registry.Roster().State()
+		actor := roster.Actor{Person: r.By, Today: org.DateOf(f.Registry.Now())}
 		add := roster.SetPerson{Person: r.Person, Returning: true, FromOtherRoom: true}
 		if _, refusal := roster.Decide(room, actor, add); refusal != nil || !room.People[r.By].Admin {
 			log.Warn("a person has agreed to join, but cannot be added; ask again", "person", r.Person.ID, "err", refusal)
 		} else if _, isMember := room.People[r.Person.ID]; !isMember {
 			p, ok, err := f.directory.AdmitGuest(ctx, r.Person.ID)
 			if ok && err == nil {
-				p.Order, p.Admin, p.Roles = cmp.Or(r.Person.Order, p.Order), r.Person.Admin, r.Person.Roles
+				p.Order = cmp.Or(r.Person.Order, p.Order)
+				p.Admin = r.Person.Admin
+				p.Roles = r.Person.Roles
 				add.Person = p
 				err = f.Registry.Roster().Do(ctx, actor, add)
 			}
@@ -268,7 +271,10 @@ func (f *DataDir) syncGuests(ctx context.Context) error {
 	}
 	for _, p := range guests {
 		here, ok := f.Registry.Roster().State().People[p.ID]
-		p.Order, p.Admin, p.Roles, p.Kind = here.Order, here.Admin, here.Roles, here.Kind // these are local to each room
+		p.Order = here.Order
+		p.Admin = here.Admin
+		p.Roles = here.Roles
+		p.Kind = here.Kind // these are local to each room
 		update := roster.SetPerson{Person: p, FromOtherRoom: true}
 		events, _ := roster.Decide(f.Registry.Roster().State(), roster.Actor{IsOwner: true, Today: org.DateOf(f.Registry.Now())}, update)
 		if !ok || len(events) == 0 || f.directory.HasIDConflict(p.ID) {

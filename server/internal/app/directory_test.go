@@ -46,7 +46,9 @@ const testPIN = "480263"
 // has the same name.
 func openTestRooms(t *testing.T, names ...string) (out []*testRoom) {
 	t.Helper()
-	url, folder, log := pgtest.Start(t).Database(t), t.TempDir(), slog.New(slog.DiscardHandler)
+	url := pgtest.Start(t).Database(t)
+	folder := t.TempDir()
+	log := slog.New(slog.DiscardHandler)
 	registry, err := postgres.OpenRegistry(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)
@@ -262,7 +264,8 @@ func TestPersonInTwoRooms(t *testing.T) {
 		t.Errorf("contacts are %+v", reached)
 	}
 	b.checkGuestIsReadOnly(lam)
-	lam.Position, lam.Kind = "Chủ tịch", roster.KindProjector
+	lam.Position = "Chủ tịch"
+	lam.Kind = roster.KindProjector
 	a.expectResponse(http.StatusOK, "", a.adminToken, "PUT", "/v1/people/p-lam", lam, nil)
 	a.expectResponse(http.StatusNoContent, "", a.adminToken, "PUT", "/v1/people/p-lam/pin", protocol.ChangePINRequest{New: "730591"}, nil)
 	for { // poll until the other room sees the change
@@ -303,7 +306,8 @@ func TestNoRoomReusesAnID(t *testing.T) {
 func (h *testRoom) checkCannotAddPerson(id roster.PersonID, name string) {
 	h.t.Helper()
 	var found protocol.Directory
-	if h.expectResponse(http.StatusOK, "", h.adminToken, "GET", "/v1/directory?q="+name, nil, &found); len(found.People) > 0 {
+	h.expectResponse(http.StatusOK, "", h.adminToken, "GET", "/v1/directory?q="+name, nil, &found)
+	if len(found.People) > 0 {
 		h.t.Errorf("directory search: got %+v, want nobody", found.People)
 	}
 	h.expectResponse(http.StatusNotFound, protocol.CodeNotFound, h.adminToken, "PUT", "/v1/directory/"+string(id)+"/request", roster.Person{}, nil)
@@ -312,7 +316,9 @@ func (h *testRoom) checkCannotAddPerson(id roster.PersonID, name string) {
 // A person in an imported room has a person ID that another room already uses. Of these two people, the one who got the
 // ID later must never see the meetings or notes of the earlier one, even after the earlier one is removed.
 func TestPersonIDConflict(t *testing.T) {
-	url, folder, log := pgtest.Start(t).Database(t), t.TempDir(), slog.New(slog.DiscardHandler)
+	url := pgtest.Start(t).Database(t)
+	folder := t.TempDir()
+	log := slog.New(slog.DiscardHandler)
 	registry, err := postgres.OpenRegistry(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)
@@ -415,7 +421,8 @@ func (h *testRoom) checkGuestIsReadOnly(guest roster.Person) {
 	renamed := guest
 	renamed.Name = "Người khác"
 	for what, body := range map[string]any{"": renamed, "/pin": protocol.ChangePINRequest{New: "730591"}, "/contact": roster.Contact{Phone: "0912345678"}} {
-		if status, value := h.request(h.adminToken, "PUT", path+what, body, nil); status != http.StatusForbidden || value.Code != protocol.CodeOtherRoom || value.What != "Phòng a" {
+		status, value := h.request(h.adminToken, "PUT", path+what, body, nil)
+		if status != http.StatusForbidden || value.Code != protocol.CodeOtherRoom || value.What != "Phòng a" {
 			h.t.Errorf("PUT %s%s: %d %+v", path, what, status, value)
 		}
 	}

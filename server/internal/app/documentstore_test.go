@@ -32,7 +32,8 @@ func folderWithDocument(t *testing.T) (folder, hash string) {
 // A room opens only with the document store that contains its documents. This is true even at the first start
 // after a move, when no store is recorded yet.
 func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
-	server, log := pgtest.Start(t), slog.New(slog.DiscardHandler)
+	server := pgtest.Start(t)
+	log := slog.New(slog.DiscardHandler)
 	for _, home := range []string{"database", "folder", "bucket"} {
 		t.Run(home, func(t *testing.T) {
 			url, node := server.Database(t), t.TempDir()
@@ -45,7 +46,8 @@ func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 				return at
 			}
 			stores := map[string]string{"database": "", "folder": t.TempDir(), "bucket": s3test.New(t).Address}
-			stores["other folder"], stores["other bucket"] = t.TempDir(), s3test.New(t).Address
+			stores["other folder"] = t.TempDir()
+			stores["other bucket"] = s3test.New(t).Address
 			folder, hash := folderWithDocument(t)
 			if err := app.MoveToPostgres(t.Context(), folder, place(stores[home]), log); err != nil {
 				t.Fatal(err)

@@ -52,7 +52,8 @@ func TestHandshakesAreLimited(t *testing.T) {
 				if second() {
 					t.Fatal("two handshakes run at once")
 				}
-				if next(first); !second() {
+				next(first)
+				if !second() {
 					t.Fatal("the slot was not released")
 				}
 			})
@@ -77,7 +78,9 @@ func TestEstablishedConnectionNeedsNoSlot(t *testing.T) {
 
 func TestSlotWaitIsShorterThanHandshakeTimeout(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l, s, began := limitHandshakes(nil, 1), &http.Server{}, time.Now() //nolint:gosec // configureHTTP sets the timeouts
+		l := limitHandshakes(nil, 1)
+		s := &http.Server{}
+		began := time.Now() //nolint:gosec // configureHTTP sets the timeouts
 		configureHTTP(s, nil, slog.Default())
 		newTestConn(t, l).sendAndRead()()
 		late := newTestConn(t, l)
@@ -91,11 +94,14 @@ func TestSlotWaitIsShorterThanHandshakeTimeout(t *testing.T) {
 func TestClosedConnectionReleasesSlot(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := limitHandshakes(nil, 1)
-		first, second := newTestConn(t, l), newTestConn(t, l)
+		first := newTestConn(t, l)
+		second := newTestConn(t, l)
 		first.sendAndRead()()
 		second.sendAndRead()()
-		_, _ = second.Close(), first.Close()
-		if synctest.Wait(); !newTestConn(t, l).sendAndRead()() {
+		_ = second.Close()
+		_ = first.Close()
+		synctest.Wait()
+		if !newTestConn(t, l).sendAndRead()() {
 			t.Error("a closed connection still holds its slot")
 		}
 	})

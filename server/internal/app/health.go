@@ -41,7 +41,8 @@ func (s *Server) doctorConfig() doctor.Config {
 		inner.InstitutionCert = func() (*x509.Certificate, bool) { return i.InstitutionCert(), i.Renews() }
 	}
 	if k := s.options.Backups; k != nil {
-		c.BackupDir, inner.BackupStatus = k.BackupDir, k.Status
+		c.BackupDir = k.BackupDir
+		inner.BackupStatus = k.Status
 	}
 	return c
 }

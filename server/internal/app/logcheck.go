@@ -90,7 +90,8 @@ func (c *logChecker) run(ctx context.Context) {
 		case mayWait && c.isInSitting():
 			wait = sittingPollInterval
 		case c.check(ctx, mayWait):
-			due, wait = time.Now().Add(logCheckInterval), logCheckInterval
+			due = time.Now().Add(logCheckInterval)
+			wait = logCheckInterval
 		default:
 			wait = logCheckRetryDelay
 		}

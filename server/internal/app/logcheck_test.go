@@ -32,7 +32,8 @@ func TestLogIsCheckedDailyOutsideSittings(t *testing.T) {
 		after := func(d time.Duration, when string, want int64) {
 			t.Helper()
 			time.Sleep(d)
-			if synctest.Wait(); finished.Load() != want || c.hasMismatch.Load() {
+			synctest.Wait()
+			if finished.Load() != want || c.hasMismatch.Load() {
 				t.Fatalf("%s: %d checks, want %d; mismatch: %t", when, finished.Load(), want, c.hasMismatch.Load())
 			}
 		}
@@ -62,7 +63,8 @@ func TestChangedLogWarnsTheAdministrator(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer func() { _ = f.Close() }()
-			if _, err := f.CreateRoom(t.Context(), RoomSetup{RoomName: "Phòng họp", SecretaryName: "Trần Thu Vân", PIN: "480263"}); err != nil {
+			_, err = f.CreateRoom(t.Context(), RoomSetup{RoomName: "Phòng họp", SecretaryName: "Trần Thu Vân", PIN: "480263"})
+			if err != nil {
 				t.Fatal(err)
 			}
 			if !f.logChecker.check(t.Context(), true) || f.logChecker.hasMismatch.Load() {
@@ -80,8 +82,11 @@ func TestChangedLogWarnsTheAdministrator(t *testing.T) {
 func TestOverwrittenRecordIsReportedForTwoWeeks(t *testing.T) {
 	at := time.Date(2027, 1, 4, 8, 0, 0, 0, time.UTC)
 	var r VerifyResult
-	r.Problems, r.OverwrittenAt = []string{"overwritten", "current"}, map[string]time.Time{"overwritten": at}
-	if early, late := r.firstProblem(at.AddDate(0, 0, 13)), r.firstProblem(at.AddDate(0, 0, 15)); early != "overwritten" || late != "current" {
+	r.Problems = []string{"overwritten", "current"}
+	r.OverwrittenAt = map[string]time.Time{"overwritten": at}
+	early := r.firstProblem(at.AddDate(0, 0, 13))
+	late := r.firstProblem(at.AddDate(0, 0, 15))
+	if early != "overwritten" || late != "current" {
 		t.Errorf("after 13 days: %q, after 15 days: %q", early, late)
 	}
 }

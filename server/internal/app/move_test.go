@@ -29,7 +29,8 @@ import (
 
 // Moving a standalone room into a cluster preserves its people, meetings, documents, page text and key.
 func TestMoveToPostgresKeepsRoomData(t *testing.T) {
-	url, log := pgtest.Database(t), slog.New(slog.DiscardHandler)
+	url := pgtest.Database(t)
+	log := slog.New(slog.DiscardHandler)
 	folder := filepath.Join(t.TempDir(), "data")
 	f, err := app.Open(t.Context(), app.RoomStorageLocation{Dir: folder}, log)
 	if err != nil {
@@ -54,7 +55,8 @@ func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer registry.Close()
-	if err := errors.Join(registry.PrepareRoom(t.Context(), cluster.Room{Name: "old", Port: 9001}), registry.PrepareRoom(t.Context(), cluster.Room{Name: "other", Port: 9002})); err != nil {
+	err = errors.Join(registry.PrepareRoom(t.Context(), cluster.Room{Name: "old", Port: 9001}), registry.PrepareRoom(t.Context(), cluster.Room{Name: "other", Port: 9002}))
+	if err != nil {
 		t.Fatal(err)
 	}
 	to, err := app.RoomStorageLocation{Dir: t.TempDir(), DatabaseURL: url}.ForRoom("old", nil)
@@ -90,7 +92,8 @@ func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 	if again, err := app.Open(t.Context(), app.RoomStorageLocation{Dir: folder}, log); !errors.Is(err, postgres.ErrDataDirOfOtherDatabase) {
 		t.Errorf("the old folder: %v, %v", again, err)
 	}
-	if found, err := postgres.VerifyChains(t.Context(), url, "old", nil); err != nil || found.Events.FirstBreak != nil || found.Events.EntryCount == 0 {
+	found, err := postgres.VerifyChains(t.Context(), url, "old", nil)
+	if err != nil || found.Events.FirstBreak != nil || found.Events.EntryCount == 0 {
 		t.Errorf("the chain: %+v, %v", found, err)
 	}
 }
@@ -124,7 +127,8 @@ func addIntegrations(t *testing.T, f *app.DataDir, owner roster.PersonID) (check
 // operator would after an interruption. At the destination, only the database is kept between the attempts.
 func checkRepeatedMoveToPostgres(t *testing.T, folder, hash string, to app.RoomStorageLocation) {
 	t.Helper()
-	log, path := slog.New(slog.DiscardHandler), filepath.Join(folder, "documents", hash[:2], hash)
+	log := slog.New(slog.DiscardHandler)
+	path := filepath.Join(folder, "documents", hash[:2], hash)
 	intact, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
@@ -159,7 +163,9 @@ func checkRepeatedMoveToPostgres(t *testing.T, folder, hash string, to app.RoomS
 // If the shared document folder is not mounted, the node does not open the room and does not create the folder. Another
 // node can then open the room.
 func TestUnmountedDocumentShareIsRefused(t *testing.T) {
-	url, share, log := pgtest.Database(t), filepath.Join(t.TempDir(), "share"), slog.New(slog.DiscardHandler)
+	url := pgtest.Database(t)
+	share := filepath.Join(t.TempDir(), "share")
+	log := slog.New(slog.DiscardHandler)
 	pgtest.AcquireRoom(t, url, "xa_1")
 	at, err := app.RoomStorageLocation{Dir: t.TempDir(), DatabaseURL: url, DocumentStoreURL: share}.ForRoom("xa_1", nil)
 	if err != nil {
@@ -242,7 +248,9 @@ func takeRoomSnapshot(t *testing.T, dataDir *app.DataDir, viewer roster.PersonID
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.roomID, s.key, s.meetings = dataDir.RoomID, key.String(), dataDir.Registry.Meetings(string(viewer))
+	s.roomID = dataDir.RoomID
+	s.key = key.String()
+	s.meetings = dataDir.Registry.Meetings(string(viewer))
 	if len(s.meetings) == 0 {
 		t.Fatal("there is no meeting")
 	}

@@ -86,7 +86,10 @@ func (s *Server) PlainHTTPPort() int {
 
 // configureHTTP sets a server's handler, timeouts and header limit.
 func configureHTTP(s *http.Server, handler http.Handler, log *slog.Logger) {
-	s.Handler, s.ReadHeaderTimeout, s.IdleTimeout, s.MaxHeaderBytes = closeCancelledConnections(handler), 10*time.Second, 2*time.Minute, 32<<10
+	s.Handler = closeCancelledConnections(handler)
+	s.ReadHeaderTimeout = 10 * time.Second
+	s.IdleTimeout = 2 * time.Minute
+	s.MaxHeaderBytes = 32 << 10
 	// Log the HTTP server's errors at debug level only. Devices that do not trust the certificate yet cause TLS
 	// handshake errors all the time.
 	s.ErrorLog = slog.NewLogLogger(log.Handler(), slog.LevelDebug)

@@ -26,8 +26,10 @@ import (
 // A room in PostgreSQL behaves like one in SQLite, and its data directory cannot be used for another room.
 func TestRoomInPostgreSQL(t *testing.T) {
 	server := pgtest.Start(t)
-	here, other := server.Database(t), server.Database(t)
-	folder, empty := filepath.Join(t.TempDir(), "data"), filepath.Join(t.TempDir(), "data")
+	here := server.Database(t)
+	other := server.Database(t)
+	folder := filepath.Join(t.TempDir(), "data")
+	empty := filepath.Join(t.TempDir(), "data")
 	open := func(at app.RoomStorageLocation) (*app.DataDir, error) {
 		return app.Open(t.Context(), at, slog.New(slog.DiscardHandler))
 	}
@@ -67,7 +69,9 @@ func TestRoomInPostgreSQL(t *testing.T) {
 
 // A cluster node can open a room that it has never served before, even while the document store is unavailable.
 func TestRoomOpensWithoutDocumentStore(t *testing.T) {
-	url, store, folder := pgtest.Database(t), s3test.New(t), t.TempDir()
+	url := pgtest.Database(t)
+	store := s3test.New(t)
+	folder := t.TempDir()
 	store.SetUnavailable(true)
 	at, err := app.RoomStorageLocation{Dir: folder, DatabaseURL: url, DocumentStoreURL: store.Address}.ForRoom("xa_1", pgtest.AcquireRoom(t, url, "xa_1"))
 	if err != nil {
@@ -153,7 +157,8 @@ func TestSecretVoteSurvivesFailover(t *testing.T) {
 			t.Errorf("cast: again %t, %v", again, err)
 		}
 	}
-	an, binh := obtainSignedBallot(t, first, "an", 1), obtainSignedBallot(t, first, "binh", 2)
+	an := obtainSignedBallot(t, first, "an", 1)
+	binh := obtainSignedBallot(t, first, "binh", 2)
 	cast(first, an, false)
 
 	second, _ := openRoomOnNewNode(t, url, "a")
@@ -175,7 +180,8 @@ func TestSecretVoteSurvivesFailover(t *testing.T) {
 
 // Moving a room into a cluster copies the ballot lists of secret votes. A vote in progress must end first.
 func TestMoveToPostgresCopiesSecretVotes(t *testing.T) {
-	url, log := pgtest.Database(t), slog.New(slog.DiscardHandler)
+	url := pgtest.Database(t)
+	log := slog.New(slog.DiscardHandler)
 	folder := filepath.Join(t.TempDir(), "data")
 	f, err := app.Open(t.Context(), app.RoomStorageLocation{Dir: folder}, log)
 	if err != nil {

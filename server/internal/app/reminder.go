@@ -18,7 +18,8 @@ func (f *DataDir) newReminderServices(mailQueue *mailqueue.Service, hook *remind
 	by("", reminder.EmailNotifier{Queue: reminderMailQueue{mailQueue}, Roster: f.Registry.Roster().State})
 	if hook != nil {
 		own := *hook // copied, because other rooms share hook
-		own.Roster, own.Contacts = f.Registry.Roster().State, reminderMailQueue{mailQueue}.Contacts
+		own.Roster = f.Registry.Roster().State
+		own.Contacts = reminderMailQueue{mailQueue}.Contacts
 		by("/hook", &own)
 	}
 	return out

@@ -29,7 +29,8 @@ func TestReminderIDsAreScopedByRoom(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	log, names := slog.New(slog.DiscardHandler), []string{"Phòng số 1", "Phòng số 2"}
+	log := slog.New(slog.DiscardHandler)
+	names := []string{"Phòng số 1", "Phòng số 2"}
 	tools, err := OpenDocumentTools(t.TempDir(), sandbox.Optional, log)
 	if err != nil {
 		t.Fatal(err)

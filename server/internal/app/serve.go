@@ -147,14 +147,16 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		Alerts:         func() *protocol.MaintenanceAlerts { return s.maintenanceAlerts(dataDir.Clock.Now()) },
 		RecentLogs:     func() []protocol.LogEntry { return logbuffer.Entries(options.Log) },
 	})
-	handler.Backups, handler.LastPostgresBackup = s.backupsForAPI(), dataDir.lastPostgresBackup()
+	handler.Backups = s.backupsForAPI()
+	handler.LastPostgresBackup = dataDir.lastPostgresBackup()
 	if handler.APIKeys, handler.Webhooks, err = dataDir.OpenIntegrations(ctx, dataDir.RoomID, options.Log); err != nil {
 		return nil, err
 	}
 	if handler.Identity, err = dataDir.OpenIdentityProvider(ctx, dataDir.Clock.Now, options.Log); err != nil {
 		return nil, err
 	}
-	s.webhooks, s.identityProvider = handler.Webhooks, handler.Identity
+	s.webhooks = handler.Webhooks
+	s.identityProvider = handler.Identity
 	s.syslog = newSyslogForwarder(dataDir, options)
 	handler.AuditForwarding = s.syslog.Status
 	s.web, err = web.New(handler)
@@ -169,9 +171,21 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 
 // withServices returns c with the room's services.
 func (f *DataDir) withServices(c web.Config) web.Config {
-	c.Registry, c.Accounts, c.Approvals, c.AuditLog, c.KV = f.Registry, f.Accounts, f.Approvals, f.AuditLog, f.KV
-	c.Documents, c.Annotator, c.Ballots, c.Notes, c.Erasure = f.Documents, f.documentTools.pdfPool, f.Ballots, f.Notes, f.Erasure
-	c.Confidential, c.Installers, c.Restore, c.RoomID, c.Now = f.Confidential, f.Installers, f.Restore, f.RoomID, f.Clock.Now
+	c.Registry = f.Registry
+	c.Accounts = f.Accounts
+	c.Approvals = f.Approvals
+	c.AuditLog = f.AuditLog
+	c.KV = f.KV
+	c.Documents = f.Documents
+	c.Annotator = f.documentTools.pdfPool
+	c.Ballots = f.Ballots
+	c.Notes = f.Notes
+	c.Erasure = f.Erasure
+	c.Confidential = f.Confidential
+	c.Installers = f.Installers
+	c.Restore = f.Restore
+	c.RoomID = f.RoomID
+	c.Now = f.Clock.Now
 	return c
 }
 
@@ -206,7 +220,8 @@ func (s *Server) newMetrics() *prometheus.Registry {
 
 // openListeners opens the HTTPS and plain HTTP listeners, and creates the parts that need their addresses.
 func (s *Server) openListeners(ctx context.Context) (err error) {
-	if s.listener = s.options.Listener; s.listener == nil {
+	s.listener = s.options.Listener
+	if s.listener == nil {
 		var lc net.ListenConfig
 		if s.listener, err = lc.Listen(ctx, "tcp", s.options.ListenAddr); err != nil {
 			return fmt.Errorf("listen on %s: %w", s.options.ListenAddr, err)
@@ -239,11 +254,13 @@ func (s *Server) loadTLSIdentity() (err error) {
 		s.tlsIdentity, err = pki.LoadFileCertificate(s.options.CertFile, s.options.KeyFile)
 	} else {
 		var names []string
-		if names, err = pki.LocalNames(slices.Concat(s.options.HostNames, s.options.Cluster.hosts(), []string{discovery.HostName(s.dataDir.RoomID)})...); err != nil {
+		names, err = pki.LocalNames(slices.Concat(s.options.HostNames, s.options.Cluster.hosts(), []string{discovery.HostName(s.dataDir.RoomID)})...)
+		if err != nil {
 			return err
 		}
 		var own *pki.Authority
-		if own, err = pki.Open(filepath.Join(s.dataDir.Path, "tls"), s.dataDir.Clock.Earliest(), names); err == nil && s.options.ACME != nil {
+		own, err = pki.Open(filepath.Join(s.dataDir.Path, "tls"), s.dataDir.Clock.Earliest(), names)
+		if err == nil && s.options.ACME != nil {
 			s.acmeRenewer, err = own.EnableACME(*s.options.ACME, s.options.Log)
 		}
 		s.tlsIdentity = own

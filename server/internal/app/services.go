@@ -94,7 +94,8 @@ func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 		return nil, err
 	}
 	secrets := secretkey.Store{Store: deps.KV, Key: deps.SecretKey, Log: deps.Logger}
-	deps.Now, deps.KV = clock.Now, secrets
+	deps.Now = clock.Now
+	deps.KV = secrets
 	s, err := newServices(ctx, deps, clock)
 	if err != nil {
 		clock.Close()
@@ -132,7 +133,8 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 	if err != nil {
 		return nil, errors.Join(err, docs.Close())
 	}
-	stats, box := &engine.Stats{}, ballotbox.Open(deps.Ballots)
+	stats := &engine.Stats{}
+	box := ballotbox.Open(deps.Ballots)
 	registry, err := engine.Open(ctx, engine.Options{Log: deps.EventLog, Files: documentFileStore{docs}, BallotBox: box, Clock: clock, PrepareFrame: ws.PrepareMessage, Stats: stats,
 		IsIndependentLAN: lan.IsActive, LastSerial: restored.LastSerial, SecretSeries: restored.SecretSeries(),
 		Observer: changes.Recorder{Log: auditLog}})

@@ -45,7 +45,9 @@ type roomWithoutLiveOwner struct {
 // recordSnapshot records a snapshot of the registry. now must not be earlier than the time at which v was received.
 func (d *failureDetector) recordSnapshot(v RegistrySnapshot, now time.Time) {
 	if d.lastSnapshotAt.IsZero() {
-		d.lastSnapshotAt, d.roomsWithoutLiveOwner, d.exclusionStartByNode = now, map[string]roomWithoutLiveOwner{}, map[string]time.Duration{}
+		d.lastSnapshotAt = now
+		d.roomsWithoutLiveOwner = map[string]roomWithoutLiveOwner{}
+		d.exclusionStartByNode = map[string]time.Duration{}
 	}
 	elapsed := now.Sub(d.lastSnapshotAt)
 	outage := elapsed > d.timeouts.Request+d.timeouts.Heartbeat/2

@@ -87,7 +87,8 @@ func (c *simulatedNodeGroup) acquirePlannedRooms() map[string]int {
 			wantedBy[r.Name]++
 			for i := range c.view.Rooms {
 				if c.view.Rooms[i].Name == r.Name && c.view.Rooms[i].OwnershipTerm == r.OwnershipTerm {
-					c.view.Rooms[i].OwnerID, c.view.Rooms[i].OwnershipTerm = id, r.OwnershipTerm+1
+					c.view.Rooms[i].OwnerID = id
+					c.view.Rooms[i].OwnershipTerm = r.OwnershipTerm + 1
 					c.view.Rooms[i].LeaseDuration = testTimeouts.Lease
 				}
 			}
@@ -163,7 +164,8 @@ func TestDistributionIsEven(t *testing.T) {
 		}
 		low, high := len(c.view.Rooms), 0
 		for id, w := range c.detectors {
-			low, high = min(low, count[id]), max(high, count[id])
+			low = min(low, count[id])
+			high = max(high, count[id])
 			if _, overloaded := w.chooseRoomsToAcquire(c.view, id); overloaded {
 				t.Errorf("%s has %d of %v", id, count[id], count)
 			}

@@ -128,7 +128,8 @@ func copyBothWays(a, b net.Conn) {
 	var wg sync.WaitGroup
 	copyTo := func(to, from net.Conn) {
 		if _, err := io.Copy(to, from); err != nil {
-			_, _ = a.Close(), b.Close()
+			_ = a.Close()
+			_ = b.Close()
 			return
 		}
 		_ = closeWrite(to) // it may be closed already
@@ -136,7 +137,8 @@ func copyBothWays(a, b net.Conn) {
 	wg.Go(func() { copyTo(a, b) })
 	wg.Go(func() { copyTo(b, a) })
 	wg.Wait()
-	_, _ = a.Close(), b.Close()
+	_ = a.Close()
+	_ = b.Close()
 }
 
 // closeWrite half-closes c if it supports that, and closes it otherwise.

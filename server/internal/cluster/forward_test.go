@@ -25,7 +25,10 @@ func tcpPair(t *testing.T) (near, far *net.TCPConn) {
 		t.Fatal(err)
 	}
 	near, far = c.(*net.TCPConn), d.(*net.TCPConn) //nolint:forcetypeassert // dialed as TCP
-	t.Cleanup(func() { _, _ = near.Close(), far.Close() })
+	t.Cleanup(func() {
+		_ = near.Close()
+		_ = far.Close()
+	})
 	return near, far
 }
 

@@ -137,7 +137,8 @@ func TestDatabaseOutage(t *testing.T) {
 		time.Sleep(time.Second)
 		a.registry.isHanging.Store(false)
 		back := time.Now()
-		if servedBy := s.reconnectUntilServed(2, 0); servedBy != a.Address || time.Since(back) > testTimeouts.Request+testTimeouts.Heartbeat {
+		servedBy := s.reconnectUntilServed(2, 0)
+		if servedBy != a.Address || time.Since(back) > testTimeouts.Request+testTimeouts.Heartbeat {
 			t.Errorf("%q answers after %s", servedBy, time.Since(back))
 		}
 		time.Sleep(5 * time.Second)
@@ -155,7 +156,8 @@ func TestNodeWithoutDatabaseRelaysClients(t *testing.T) {
 		a.registry.isDisconnected.Store(true)
 		time.Sleep(5 * time.Second)
 		for room := range 2 { // one of them needs a second hop
-			if servedBy := s.connect(1, room).addressOfServingNode(); servedBy == "" || servedBy == a.Address || servedBy != s.connect(2, room).addressOfServingNode() {
+			servedBy := s.connect(1, room).addressOfServingNode()
+			if servedBy == "" || servedBy == a.Address || servedBy != s.connect(2, room).addressOfServingNode() {
 				t.Errorf("room %d: %q answers", room, servedBy)
 			}
 		}

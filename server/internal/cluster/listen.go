@@ -24,7 +24,9 @@ type endpoint struct {
 func (n *Node) updateRoutes(ctx context.Context, detector *failureDetector, rooms []Room) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	routes, endpoints, ports := map[string]*route{}, map[endpoint]*route{}, map[int]bool{}
+	routes := map[string]*route{}
+	endpoints := map[endpoint]*route{}
+	ports := map[int]bool{}
 	for _, room := range rooms {
 		r := n.routeByRoom[room.Name]
 		if r == nil {
@@ -32,17 +34,20 @@ func (n *Node) updateRoutes(ctx context.Context, detector *failureDetector, room
 		}
 		routes[room.Name] = r
 		if room.Port != 0 {
-			endpoints[endpoint{port: room.Port}], ports[room.Port] = r, true
+			endpoints[endpoint{port: room.Port}] = r
+			ports[room.Port] = true
 		}
 		if room.Host != "" {
-			endpoints[endpoint{n.SharedPort, room.Host}], ports[n.SharedPort] = r, true
+			endpoints[endpoint{n.SharedPort, room.Host}] = r
+			ports[n.SharedPort] = true
 		}
 		if room.OwnerID == n.self.ID() || !detector.isAlive(room.OwnerID) {
 			room.OwnerID = ""
 		}
 		r.update(func(t *routeTarget) { t.ownerID = room.OwnerID })
 	}
-	n.routeByRoom, n.routeByEndpoint = routes, endpoints
+	n.routeByRoom = routes
+	n.routeByEndpoint = endpoints
 	for port := range ports {
 		n.openPort(ctx, port)
 	}
@@ -61,7 +66,8 @@ func (n *Node) openPort(ctx context.Context, port int) {
 	if n.listenerByPort[port] != nil || time.Now().Before(n.listenRetryTimeByPort[port]) {
 		return
 	}
-	l, err := net.Listener(nil), errNoSharedPort
+	l := net.Listener(nil)
+	err := errNoSharedPort
 	if port != 0 {
 		l, err = n.Listen(ctx, port)
 	}
@@ -159,12 +165,14 @@ func peekHostName(c net.Conn) (replay net.Conn, host string, ok bool) {
 	reader := bufio.NewReader(io.TeeReader(io.LimitReader(c, maxPeekBytes), &consumed))
 	if first, err := reader.Peek(1); err == nil && first[0] == tlsHandshakeRecord {
 		config := &tls.Config{MinVersion: tls.VersionTLS12, GetConfigForClient: func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
-			host, ok = hello.ServerName, true
+			host = hello.ServerName
+			ok = true
 			return nil, io.EOF // the room's owner does the handshake
 		}}
 		_ = tls.Server(readOnlyConn{replayConn{c, reader}}, config).HandshakeContext(context.Background())
 	} else if r, err := http.ReadRequest(reader); err == nil {
-		host, ok = withoutPort(r.Host), true
+		host = withoutPort(r.Host)
+		ok = true
 	}
 	_ = c.SetReadDeadline(time.Time{})
 	return replayConn{c, io.MultiReader(&consumed, c)}, host, ok

@@ -16,7 +16,9 @@ func (s *simCluster) roomByHost(node int, host string) string {
 func TestRouteByHostName(t *testing.T) {
 	runClusterSimulation(t, 3, func(t *testing.T, s *simCluster) {
 		s.editRegistry(func(v *RegistrySnapshot) {
-			v.Rooms[0].Host, v.Rooms[0].Port, v.Rooms[1].Host = "a.example", 0, "b.example"
+			v.Rooms[0].Host = "a.example"
+			v.Rooms[0].Port = 0
+			v.Rooms[1].Host = "b.example"
 		})
 		s.startOwnerAndPeer()
 		for host, want := range map[string]string{
@@ -44,7 +46,10 @@ func TestRouteByHostName(t *testing.T) {
 // must stay reachable.
 func TestDedicatedPortEqualsSharedPort(t *testing.T) {
 	runClusterSimulation(t, 2, func(t *testing.T, s *simCluster) {
-		s.editRegistry(func(v *RegistrySnapshot) { v.Rooms[0].Port, v.Rooms[1].Host = sharedPort, "b.example" })
+		s.editRegistry(func(v *RegistrySnapshot) {
+			v.Rooms[0].Port = sharedPort
+			v.Rooms[1].Host = "b.example"
+		})
 		s.startOwnerAndPeer()
 		if a, b := s.roomByHost(2, "10.0.0.2"), s.roomByHost(2, "b.example"); a != "r0/" || b != "r1/b.example" {
 			t.Errorf("%q and %q", a, b)
@@ -71,7 +76,8 @@ func (w *oneByteAtATimeWriter) Write(p []byte) (int, error) {
 
 func TestPeekFragmentedClientHello(t *testing.T) {
 	near, far := net.Pipe()
-	client, done := &oneByteAtATimeWriter{Conn: near}, make(chan error)
+	client := &oneByteAtATimeWriter{Conn: near}
+	done := make(chan error)
 	go func() {
 		done <- tls.Client(client, &tls.Config{ServerName: "a.example", MinVersion: tls.VersionTLS12}).HandshakeContext(t.Context())
 	}()

@@ -126,7 +126,9 @@ func (n *Node) Run(ctx context.Context) error {
 func (n *Node) heartbeatLoop(ctx context.Context, shutdown <-chan struct{}) error {
 	tick := time.NewTicker(n.Timeouts.Heartbeat)
 	defer tick.Stop()
-	drained, failing, self := make(chan struct{}), false, n.self
+	drained := make(chan struct{})
+	failing := false
+	self := n.self
 	self.IsJoining = true
 	for {
 		self.HeartbeatCount++ // also after an error: that attempt may have been committed and seen
@@ -145,7 +147,8 @@ func (n *Node) heartbeatLoop(ctx context.Context, shutdown <-chan struct{}) erro
 		self.IsJoining = self.IsJoining && failing
 		select {
 		case <-shutdown:
-			shutdown, self.IsShuttingDown = nil, true
+			shutdown = nil
+			self.IsShuttingDown = true
 			go func() { n.stopAllTenants(); close(drained) }()
 		case <-drained:
 			n.deregister(ctx)

@@ -35,7 +35,8 @@ func TestNodesShareRoomsAndForward(t *testing.T) {
 func TestPausedNodeLosesItsRooms(t *testing.T) {
 	runClusterSimulation(t, 2, func(t *testing.T, s *simCluster) {
 		a, b := s.startOwnerAndPeer()
-		direct, forwarded := s.connect(1, 0), s.connect(2, 0)
+		direct := s.connect(1, 0)
+		forwarded := s.connect(2, 0)
 		if direct.sendLine("document") != a.Address || forwarded.sendLine("document") != a.Address {
 			t.Fatal("the first node does not own the room")
 		}

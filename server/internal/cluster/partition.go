@@ -17,7 +17,8 @@ const probeReplyDatabaseReachable = '1'
 func (n *Node) recordHeartbeat(sentAt time.Time) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.lastHeartbeat, n.partitionStartedAt = sentAt, time.Time{}
+	n.lastHeartbeat = sentAt
+	n.partitionStartedAt = time.Time{}
 	n.setRelayPeer("")
 	close(n.heartbeatDone)
 	n.heartbeatDone = make(chan struct{})
@@ -70,7 +71,8 @@ func (n *Node) setRelayPeer(peer string) {
 // the node through which clients are already forwarded, because switching to another node disconnects the clients.
 func (n *Node) findHealthyPeer(ctx context.Context) string {
 	n.mu.Lock()
-	peers, relay := n.peers, n.relayAddr
+	peers := n.peers
+	relay := n.relayAddr
 	n.mu.Unlock()
 	if relay != "" && n.probePeer(ctx, relay) {
 		return relay
@@ -114,7 +116,8 @@ func (n *Node) answerProbe(ctx context.Context, c net.Conn) {
 	defer cancel()
 	for probedAt := time.Now(); ; {
 		n.mu.Lock()
-		last, done := n.lastHeartbeat, n.heartbeatDone
+		last := n.lastHeartbeat
+		done := n.heartbeatDone
 		n.mu.Unlock()
 		if last.After(probedAt) {
 			_, _ = c.Write([]byte{probeReplyDatabaseReachable}) // the peer may have given up

@@ -111,7 +111,8 @@ func (r *route) forward(c, upstream net.Conn, source connSource, peer string) {
 	for {
 		t, changed := r.currentTarget()
 		if nextHop, _ := t.nextHop(source); nextHop != peer {
-			_, _ = c.Close(), upstream.Close()
+			_ = c.Close()
+			_ = upstream.Close()
 			return
 		}
 		select {

@@ -153,8 +153,11 @@ func (r *simRegistry) Acquire(ctx context.Context, room Room, lastSeen, owner Me
 		}
 		for i, o := range v.Rooms {
 			if o.Name == room.Name && o.OwnershipTerm == room.OwnershipTerm {
-				o.OwnerID, o.OwnershipTerm, o.LeaseDuration = owner.ID(), o.OwnershipTerm+1, owner.LeaseDuration
-				v.Rooms[i], ok = o, true
+				o.OwnerID = owner.ID()
+				o.OwnershipTerm = o.OwnershipTerm + 1
+				o.LeaseDuration = owner.LeaseDuration
+				v.Rooms[i] = o
+				ok = true
 			}
 		}
 	})
@@ -273,7 +276,8 @@ func (s *simCluster) start(number int, options ...func(*simNode)) *simNode {
 	ctx, cancel := context.WithCancel(s.t.Context())
 	done := make(chan error, 1)
 	go func() { done <- n.Run(ctx) }()
-	n.stop, n.wait = cancel, sync.OnceValue(func() error { return <-done })
+	n.stop = cancel
+	n.wait = sync.OnceValue(func() error { return <-done })
 	s.nodes = append(s.nodes, n)
 	return n
 }

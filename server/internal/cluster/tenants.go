@@ -55,7 +55,8 @@ func (n *Node) applyRegistrySnapshotsLoop(ctx context.Context) {
 func (n *Node) updatePeers(detector *failureDetector, v RegistrySnapshot) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.peerSecret, n.peers = v.PeerSecret, nil
+	n.peerSecret = v.PeerSecret
+	n.peers = nil
 	for _, m := range v.Members {
 		if m.Address != n.Address && detector.isAlive(m.ID()) && !m.IsShuttingDown {
 			n.peers = append(n.peers, m)
@@ -86,7 +87,9 @@ func (n *Node) acquireRoom(ctx context.Context, r Room, lastSeen Member) error {
 	if acquired, err := n.Registry.Acquire(callCtx, r, lastSeen, n.self); err != nil || !acquired {
 		return err
 	}
-	r.OwnerID, r.OwnershipTerm, r.LeaseDuration = n.self.ID(), r.OwnershipTerm+1, n.self.LeaseDuration
+	r.OwnerID = n.self.ID()
+	r.OwnershipTerm = r.OwnershipTerm + 1
+	r.LeaseDuration = n.self.LeaseDuration
 	if !n.startTenant(ctx, r, until) {
 		return n.releaseRoom(ctx, r)
 	}

@@ -130,7 +130,8 @@ func (reg *Registry) FindFile(ctx context.Context, person, id, item, hash string
 	if err != nil {
 		return f, false, err
 	}
-	who, itemID := meeting.PersonID(person), meeting.ItemID(item)
+	who := meeting.PersonID(person)
+	itemID := meeting.ItemID(item)
 	if s.MaySeeItem(who, itemID) {
 		if v := findDocumentVersionByHash(s.Contents[itemID], hash); v.Hash != "" {
 			return FoundFile{v.Name, titleOfFile(s.Contents[itemID], hash), hasRules(s.Contents[itemID], hash)}, true, nil

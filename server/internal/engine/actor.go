@@ -72,7 +72,8 @@ func startActor(ctx context.Context, id string, epoch *LogEpochTracker, options 
 	if err != nil {
 		return nil, err
 	}
-	actor.encodedSummary, actor.isSummaryStale = options.storedSummary(id), true
+	actor.encodedSummary = options.storedSummary(id)
+	actor.isSummaryStale = true
 	go actor.run()
 	return actor, nil
 }

@@ -77,7 +77,8 @@ func (reg *Registry) SharedAnnotations(ctx context.Context, person, id, item, ha
 		if out.VersionByDocument[d.ID] == 0 {
 			continue
 		}
-		out.Documents, out.HashesByVersion[d.ID] = append(out.Documents, d.ID), files
+		out.Documents = append(out.Documents, d.ID)
+		out.HashesByVersion[d.ID] = files
 		layer := s.Layers[meeting.LayerID{Item: meeting.ItemID(item), Document: d.ID}]
 		if !layer.Hidden || s.MayChair(who) {
 			out.StrokesByDocument[d.ID] = layer.StrokesOnPage(0)

@@ -18,7 +18,8 @@ func (reg *Registry) Bookings(person string) (out []protocol.Booking) {
 	if !reg.MayPrepareMeetings(person) {
 		return nil
 	}
-	now, isRoomSecretary := reg.Now(), reg.rosterActor.State().People[roster.PersonID(person)].IsSecretary()
+	now := reg.Now()
+	isRoomSecretary := reg.rosterActor.State().People[roster.PersonID(person)].IsSecretary()
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for id, s := range reg.summaryByMeeting {

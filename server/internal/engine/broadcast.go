@@ -34,7 +34,8 @@ func (g *eventGroup) canAdd(feed *streamFeed, e LogEntry, event meeting.Event) b
 }
 
 func (g *eventGroup) add(feed *streamFeed, e LogEntry, event meeting.Event) {
-	g.feed, g.hidesAnnotationLayer = feed, isLayerHiddenEvent(event)
+	g.feed = feed
+	g.hidesAnnotationLayer = isLayerHiddenEvent(event)
 	g.sizeBytes += len(e.Body)
 	g.events = append(g.events, e.wireEvent())
 }
@@ -105,7 +106,8 @@ func (a *MeetingActor) flushBallots() {
 
 // onBallotTimer flushes the ballots buffered since the last broadcast.
 func (a *MeetingActor) onBallotTimer() {
-	if a.unbroadcastBallots.timerArmed = len(a.unbroadcastBallots.events) > 0; a.unbroadcastBallots.timerArmed {
+	a.unbroadcastBallots.timerArmed = len(a.unbroadcastBallots.events) > 0
+	if a.unbroadcastBallots.timerArmed {
 		a.unbroadcastBallots.timer.Reset(a.unbroadcastBallots.ballotDelay())
 		a.flushBallots()
 	}

@@ -94,7 +94,8 @@ func TestCorrectionDuringAVoteKeepsItsDuration(t *testing.T) { // [E15] [Q17]
 				fx.castBallot("member", 0)
 				time.Sleep(time.Second)
 				synctest.Wait()
-				if v := fx.voteView("head").Voting; v.State != meeting.Tallied || !v.Opened.Equal(start) || v.Closed.Sub(start) != time.Minute {
+				v := fx.voteView("head").Voting
+				if v.State != meeting.Tallied || !v.Opened.Equal(start) || v.Closed.Sub(start) != time.Minute {
 					t.Errorf("%s from %v to %v, want one minute from %v", v.State, v.Opened, v.Closed, start)
 				}
 				fx.checkTimesAreTrue(start)
@@ -119,7 +120,8 @@ func TestReplicasAndSnapshotsConvergeAfterACorrection(t *testing.T) { // [E15]
 					if n != 100 {
 						continue
 					}
-					if runUntilClientsAreIdle(fx, all); seed%3 == 0 {
+					runUntilClientsAreIdle(fx, all)
+					if seed%3 == 0 {
 						fx.log.FailNext(errBallotBoxFailure)
 					}
 					host.correct(seed%2 == 0)

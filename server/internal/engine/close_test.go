@@ -50,7 +50,9 @@ func TestNoDeliveryAfterUnsubscribeDuringClose(t *testing.T) {
 		r.takeMessages(t)
 		release := fx.log.blockAppends()
 		result := fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))
-		registry, closed, left := fx.registry, make(chan struct{}), make(chan []protocol.Message, 1)
+		registry := fx.registry
+		closed := make(chan struct{})
+		left := make(chan []protocol.Message, 1)
 		go func() { registry.Close(); close(closed) }()
 		synctest.Wait()
 		go func() {

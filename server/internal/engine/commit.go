@@ -120,7 +120,9 @@ func (a *MeetingActor) tryExecuteWithoutReceiptLookup(c *Command) bool {
 // addRoomFacts sets the facts of the room that must be current when a command is decided. Call eventTime first.
 func (a *MeetingActor) addRoomFacts(to *meeting.Actor) {
 	room := a.options.room()
-	to.RoomName, to.Roster.ErasedFiles, to.IsClockInDoubt = room.Name, room.ErasedFiles, a.isInDoubt()
+	to.RoomName = room.Name
+	to.Roster.ErasedFiles = room.ErasedFiles
+	to.IsClockInDoubt = a.isInDoubt()
 	to.NextSecret = meeting.SecretPosition{Order: int(a.options.highestSecretOrder.Load()) + 1, Series: a.options.SecretSeries}
 }
 
@@ -165,14 +167,17 @@ func (a *MeetingActor) addEventsToBatch(c *Command, events []meeting.Event) {
 
 func (a *MeetingActor) startBatch() {
 	if b := &a.batch; !b.started {
-		b.started, b.state, b.lastSeqByStream = true, a.state, map[string]uint64{}
+		b.started = true
+		b.state = a.state
+		b.lastSeqByStream = map[string]uint64{}
 	}
 }
 
 // appendEvents adds events to the pending batch, all or nothing. It returns the positions that their sender must reach.
 func (a *MeetingActor) appendEvents(command string, sender meeting.PersonID, events []meeting.Event) (positions []protocol.Position, err error) {
 	b := &a.batch
-	state, lastSeqByStream := b.state, maps.Clone(b.lastSeqByStream)
+	state := b.state
+	lastSeqByStream := maps.Clone(b.lastSeqByStream)
 	entries := make([]LogEntry, len(events))
 	for i, e := range events {
 		if entries[i], err = a.encodeEvent(command, e); err != nil {
@@ -191,7 +196,8 @@ func (a *MeetingActor) appendEvents(command string, sender meeting.PersonID, eve
 		b.lastSeqByStream = lastSeqByStream
 		return nil, err
 	}
-	b.state, b.entries = state, append(b.entries, entries...)
+	b.state = state
+	b.entries = append(b.entries, entries...)
 	b.events = append(b.events, events...)
 	return positions, nil
 }
@@ -204,7 +210,8 @@ func (a *MeetingActor) checkAgainstServerData(c *Command, at time.Time) *meeting
 	if refusal == nil {
 		refusal = a.refuseSecretVoteWithoutKey(c.Payload)
 	}
-	if proof := c.fileAccessProof; refusal == nil && proof != nil && (a.options.room().ErasedFiles[proof.hash] || !proof.isValid(a.batch.state, c.Actor.Person)) {
+	proof := c.fileAccessProof
+	if refusal == nil && proof != nil && (a.options.room().ErasedFiles[proof.hash] || !proof.isValid(a.batch.state, c.Actor.Person)) {
 		refusal = &meeting.Refusal{Code: meeting.NotFound, What: "hash"} // indistinguishable from a missing file
 	}
 	if refusal == nil {
@@ -315,7 +322,8 @@ func (a *MeetingActor) appendBatchToLog(b pendingBatch) error {
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
 	out := LogWriteBatch{Owner: a.streamGroupName, Entries: b.entries, Receipts: slices.Concat(a.unsavedReceipts, b.receipts)}
-	summary, changed := a.encodedSummary, false
+	summary := a.encodedSummary
+	changed := false
 	if a.isSummaryStale || slices.ContainsFunc(b.events, affectsSummary) {
 		var err error
 		if summary, err = summaryOf(a.id, b.state); err != nil {
@@ -329,7 +337,8 @@ func (a *MeetingActor) appendBatchToLog(b pendingBatch) error {
 	if err := a.options.Log.Append(ctx, out); err != nil {
 		return err
 	}
-	a.unsavedReceipts, a.isSummaryStale = nil, false
+	a.unsavedReceipts = nil
+	a.isSummaryStale = false
 	for _, r := range b.receipts {
 		a.receipts.put(r)
 	}

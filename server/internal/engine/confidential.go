@@ -30,7 +30,8 @@ func confidentialFilesOf(id string, s meeting.State) (out []ConfidentialFile) {
 		entry := func(hash string, isRecalled bool) *ConfidentialFile {
 			at := slices.IndexFunc(out[start:], func(f ConfidentialFile) bool { return f.Hash == hash })
 			if at < 0 {
-				at, out = len(out)-start, append(out, ConfidentialFile{Meeting: id, Item: item, Hash: hash, Recalled: isRecalled})
+				at = len(out) - start
+				out = append(out, ConfidentialFile{Meeting: id, Item: item, Hash: hash, Recalled: isRecalled})
 			}
 			return &out[start+at]
 		}
@@ -39,13 +40,15 @@ func confidentialFilesOf(id string, s meeting.State) (out []ConfidentialFile) {
 			for _, v := range d.Versions {
 				if d.Handling.IsConfidential() && isOnAgenda && !s.IsDiscarded() {
 					f := entry(v.Hash, false)
-					f.Handling, f.Recalled = d.Handling.Merge(f.Handling), f.Recalled || s.IsRecalled(item, d.Handling)
+					f.Handling = d.Handling.Merge(f.Handling)
+					f.Recalled = f.Recalled || s.IsRecalled(item, d.Handling)
 				}
 			}
 		}
 		for _, record := range s.Contents[item].Secrets {
 			f := entry(record.Hash, true)
-			f.Handling.Grade, f.Secret = meeting.GradeSecret, record
+			f.Handling.Grade = meeting.GradeSecret
+			f.Secret = record
 			f.Handling = f.Handling.WithImpliedRules()
 		}
 	}
@@ -126,12 +129,15 @@ func removeFromIndex[T any](index map[string][]T, key string, matches func(T) bo
 
 // uses follows official versions transitively, because a correction may be made from the same draft.
 func (x confidentialIndex) uses(hash string) []ConfidentialFile {
-	uses, linked, seen := slices.Clip(x.usesByHash[hash]), []string{hash}, map[string]bool{hash: true}
+	uses := slices.Clip(x.usesByHash[hash])
+	linked := []string{hash}
+	seen := map[string]bool{hash: true}
 	for n := 0; n < len(linked); n++ {
 		for _, other := range slices.Concat(x.versionsByHash[linked[n]]...) {
 			if !seen[other] {
 				seen[other] = true
-				uses, linked = append(uses, x.usesByHash[other]...), append(linked, other)
+				uses = append(uses, x.usesByHash[other]...)
+				linked = append(linked, other)
 			}
 		}
 	}

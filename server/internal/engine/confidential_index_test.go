@@ -3,7 +3,8 @@ package engine
 import "testing"
 
 func TestMeetingsWithTheSameOfficialFilesKeepTheirOwnEntries(t *testing.T) { // [A23]
-	index, none := newConfidentialIndex(), meetingSummaryBody{}
+	index := newConfidentialIndex()
+	none := meetingSummaryBody{}
 	submitted := meetingSummaryBody{OfficialFiles: [][]string{{"submitted", "draft"}}}
 	index.replace(none, meetingSummaryBody{Confidential: []ConfidentialFile{{Meeting: "m", Hash: "draft"}}})
 	index.replace(none, submitted)

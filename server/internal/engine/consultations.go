@@ -18,10 +18,12 @@ func (b *meetingSummaryBody) addConsultation(s meeting.State) {
 	if s.Purpose != meeting.ForOpinions {
 		return
 	}
-	members, questions := s.ConsultedMembers(), s.ConsultationQuestions()
+	members := s.ConsultedMembers()
+	questions := s.ConsultationQuestions()
 	status := protocol.ConsultationStatus{Stage: string(s.ConsultationStage()), Asked: len(members), Questions: len(questions),
 		Reminded: s.RemindedAt, ReportedIn: s.Consultation.ReportedIn}
-	b.RSVPByPerson, b.AnswerByPerson = nil, map[string]string{}
+	b.RSVPByPerson = nil
+	b.AnswerByPerson = map[string]string{}
 	for _, who := range members {
 		switch _, isLate := s.Inboxes[who].Answers.Find(who, true); {
 		case s.HasAnswered(who):
@@ -41,9 +43,11 @@ func (b *meetingSummaryBody) addConsultation(s meeting.State) {
 	}
 	ref := meeting.OfficialRef{Type: official.OpinionSummary}
 	if v, ok := s.OfficialDocument(ref).InForce(); ok {
-		status.SummaryHash, status.SummaryTitle = v.LatestFile().Hash, s.OfficialTitle(meeting.OfficialVersion{Ref: ref, Version: v})
+		status.SummaryHash = v.LatestFile().Hash
+		status.SummaryTitle = s.OfficialTitle(meeting.OfficialVersion{Ref: ref, Version: v})
 	}
-	b.Consultation, b.WasSubmitted = status, s.Consultation.Submissions > 0
+	b.Consultation = status
+	b.WasSubmitted = s.Consultation.Submissions > 0
 	if status.Stage == string(meeting.StageClosed) && len(questions) > 0 {
 		b.Since = questions[0].Closed
 	}
@@ -71,7 +75,8 @@ func (reg *Registry) AwaitsAnswerFile(person string) bool {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for _, s := range reg.summaryByMeeting {
-		if _, takesPart := s.body.RolesByPerson[person]; takesPart && s.body.AnswerByPerson[person] != "" && now.Sub(s.body.Ends) < lateAnswerUploadPeriod {
+		_, takesPart := s.body.RolesByPerson[person]
+		if takesPart && s.body.AnswerByPerson[person] != "" && now.Sub(s.body.Ends) < lateAnswerUploadPeriod {
 			return true
 		}
 	}

@@ -36,7 +36,9 @@ func TestConsultationEndsAtDeadline(t *testing.T) { // [Y4] [Y8]
 					fx.registry.Close()
 					time.Sleep(untilAfterDeadline)
 					fx.open()
-					want.Answered, want.Passed, want.Answer = 2, 2, protocol.AnswerGiven
+					want.Answered = 2
+					want.Passed = 2
+					want.Answer = protocol.AnswerGiven
 				} else {
 					time.Sleep(untilAfterDeadline)
 				}

@@ -32,7 +32,8 @@ func contentDigestsOf(s meeting.State) contentDigests {
 		writeValues(details, id, p.Name, p.Position, p.Unit, p.Order, p.Member, p.WholeMeetingGuest)
 	}
 	for _, id := range s.Agenda {
-		item, content := s.Items[id], s.Contents[id]
+		item := s.Items[id]
+		content := s.Contents[id]
 		if item.Restricted {
 			continue
 		}
@@ -66,7 +67,8 @@ func writeValues(hash io.Writer, values ...any) {
 
 // differsForDevices reports whether two entries differ in more than their digests, which are not sent to devices.
 func (b meetingSummaryBody) differsForDevices(other meetingSummaryBody) bool {
-	other.Content, other.OfficialFiles = b.Content, b.OfficialFiles
+	other.Content = b.Content
+	other.OfficialFiles = b.OfficialFiles
 	return !reflect.DeepEqual(b, other)
 }
 

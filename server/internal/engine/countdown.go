@@ -44,10 +44,13 @@ func (a *MeetingActor) setCountdownRunning(enabled bool) {
 // that devices can deliver the ballots cast in that time. It runs before any command is executed, and reports whether
 // it extended a vote.
 func (a *MeetingActor) extendVotesAfterStall() (extended bool) {
-	scheduler, at := &a.voteScheduler, a.eventTime()
+	scheduler := &a.voteScheduler
+	at := a.eventTime()
 	isInDoubt := a.isInDoubt()
 	if scheduler.detectStall(a.options.Clock.Steady(), a.reading.Time, isInDoubt) {
-		scheduler.nextCheckAt, scheduler.chairAbsentSince, scheduler.lastStallEndedAt = time.Time{}, time.Time{}, at
+		scheduler.nextCheckAt = time.Time{}
+		scheduler.chairAbsentSince = time.Time{}
+		scheduler.lastStallEndedAt = at
 		clear(scheduler.ballotWaitStartByVote)
 	}
 	graceEnd := scheduler.lastStallEndedAt.Add(reconnectGracePeriod)
@@ -77,6 +80,7 @@ func (t *voteScheduler) detectStall(steady, now time.Time, isInDoubt bool) bool 
 	lead := now.Sub(steady)
 	stalled := !t.nextCheckAt.IsZero() && steady.Sub(t.nextCheckAt) >= serverStallThreshold ||
 		(lead-t.clockLead).Abs() >= serverStallThreshold || t.wasInDoubt && !isInDoubt
-	t.clockLead, t.wasInDoubt = lead, isInDoubt
+	t.clockLead = lead
+	t.wasInDoubt = isInDoubt
 	return stalled
 }

@@ -40,12 +40,15 @@ func TestRefusalsRevealNoRestrictedData(t *testing.T) { // [H4] [C8]
 			if meetingID == "" {
 				meetingID = "m1"
 			}
-			if got, want := fx.submitAndWait(c.who, "m1", c.cmd), fx.submitAndWait(c.who, meetingID, c.sameAs); got.Code != want.Code || got.RefusalSubject != want.RefusalSubject || got.Code == "" {
+			got := fx.submitAndWait(c.who, "m1", c.cmd)
+			want := fx.submitAndWait(c.who, meetingID, c.sameAs)
+			if got.Code != want.Code || got.RefusalSubject != want.RefusalSubject || got.Code == "" {
 				t.Errorf("%s: %s got %s %q, want the refusal for a missing target, %s %q", name, c.who, got.Code, got.RefusalSubject, want.Code, want.RefusalSubject)
 			}
 		}
 		// A user who is allowed to prepare the meeting is told the real reason for the refusal.
-		if r := fx.submitAndWait("clerk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("c")}); r.Code != string(meeting.NotFound) || r.RefusalSubject != "hash" {
+		r := fx.submitAndWait("clerk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("c")})
+		if r.Code != string(meeting.NotFound) || r.RefusalSubject != "hash" {
 			t.Errorf("the clerk: %s %q", r.Code, r.RefusalSubject)
 		}
 	})

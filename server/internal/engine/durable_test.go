@@ -89,7 +89,8 @@ func TestFailedCommitHasNoEffect(t *testing.T) { // [C6]
 			withFixture(t, func(t *testing.T, fx *fixture) {
 				fx.openSitting()
 				r := fx.newSubscriberTo("member", "meeting/m1", "item/m1/i1")
-				before, list := fx.view("desk", "m1"), fx.registry.Meetings("desk")
+				before := fx.view("desk", "m1")
+				list := fx.registry.Meetings("desk")
 				r.takeMessages(t)
 				c.fail(fx)
 				key := fx.nextCommandKey("head")
@@ -163,7 +164,8 @@ func TestCommandKeyIsIdempotent(t *testing.T) { // [C4]
 			{PersonID: "head", ClientID: "c-other", CommandID: key.CommandID},
 			{PersonID: "head", ClientID: key.ClientID, CommandID: "k-other"},
 		} {
-			if got := <-fx.send(other, "m1", meeting.RecallFollowers{Item: "i1"}); got.Code != "" || got.Positions[0].Seq == first.Positions[0].Seq {
+			got := <-fx.send(other, "m1", meeting.RecallFollowers{Item: "i1"})
+			if got.Code != "" || got.Positions[0].Seq == first.Positions[0].Seq {
 				t.Errorf("key %+v: result = %+v, want a new execution", other, got)
 			}
 		}
@@ -175,7 +177,8 @@ func TestCommandKeyIsIdempotent(t *testing.T) { // [C4]
 func TestARefusedCommandStaysRefused(t *testing.T) { // [C4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		turn, add := fx.nextCommandKey("member"), fx.nextCommandKey("desk")
+		turn := fx.nextCommandKey("member")
+		add := fx.nextCommandKey("desk")
 		refused := <-fx.send(turn, "m1", showPageCommand(2))
 		if refused.Code != protocol.CodeNotAllowed {
 			t.Fatalf("%+v", refused)
@@ -206,7 +209,8 @@ func TestTheSameKeyTwiceInOneBatch(t *testing.T) { // [C4]
 		fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))
 		synctest.Wait()
 		key := fx.nextCommandKey("head")
-		one, two := fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"})
+		one := fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"})
+		two := fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"})
 		before := fx.log.AppendCount()
 		release()
 		assertEqual(t, "the second", <-two, <-one)
@@ -220,7 +224,9 @@ func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx := context.Background()
 		fx.createDraft()
-		create, set, attach := fx.nextCommandKey("desk"), fx.nextCommandKey("desk"), fx.nextCommandKey("desk")
+		create := fx.nextCommandKey("desk")
+		set := fx.nextCommandKey("desk")
+		attach := fx.nextCommandKey("desk")
 		cmds := map[engine.CommandKey]meeting.Command{
 			create: meeting.Create{Description: meeting.Description{Title: "Họp"}},
 			set:    meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider"}},
@@ -229,7 +235,8 @@ func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 		meetings := map[engine.CommandKey]string{create: "m2", set: "m1", attach: "m1"}
 		first := map[engine.CommandKey]engine.CommandResult{}
 		for key, c := range cmds {
-			if first[key] = <-fx.send(key, meetings[key], c); first[key].Code != "" {
+			first[key] = <-fx.send(key, meetings[key], c)
+			if first[key].Code != "" {
 				t.Fatalf("%s: %+v", c.Kind(), first[key])
 			}
 		}

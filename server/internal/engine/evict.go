@@ -73,7 +73,8 @@ func (reg *Registry) triggerEviction() {
 			}
 		default: // still loading
 		}
-		if remaining--; remaining == 0 {
+		remaining--
+		if remaining == 0 {
 			return
 		}
 	}

@@ -26,7 +26,8 @@ func TestIdleMeetingIsEvicted(t *testing.T) {
 		fx.registry.UnsubscribeAll(r)
 		key := fx.nextCommandKey("head")
 		first := <-fx.send(key, "m1", showPageCommand(3))
-		before, list := fx.view("desk", "m1"), fx.registry.Meetings("desk")
+		before := fx.view("desk", "m1")
+		list := fx.registry.Meetings("desk")
 		time.Sleep(3 * engine.IdleCheckInterval)
 		if got := fx.registry.LoadedMeetingIDs(); len(got) > 0 {
 			t.Fatalf("still in memory: %q", got)
@@ -169,7 +170,8 @@ func TestInFlightCommandReloadsEvictedMeeting(t *testing.T) { // [C5]
 		times := 0
 		var err error
 		fx.registry, err = engine.Open(context.Background(), engine.Options{Log: fx.log, Clock: roomclock.Simulated(time.Now), Files: evictingFileStore{fx.files, func() {
-			if times++; times == 1 {
+			times++
+			if times == 1 {
 				fx.registry.EvictIdle()
 				if got := fx.registry.LoadedMeetingIDs(); len(got) > 0 {
 					t.Errorf("running: %q", got)

@@ -57,7 +57,8 @@ func TestSubscribeResponseIsEncodedOnce(t *testing.T) { // [S3] [R2]
 		for _, name := range streams {
 			at := protocol.Position{Stream: name}
 			fresh = append(fresh, at)
-			at.Epoch, at.Seq = "epoch-0", 3
+			at.Epoch = "epoch-0"
+			at.Seq = 3
 			old = append(old, at)
 		}
 		seq := fx.view("member", "m1")["item/m1/i1"].Seq
@@ -113,7 +114,8 @@ func TestSubscribeDoesNotSplitBatch(t *testing.T) { // [S3] [C5]
 				s = meeting.Apply(s, decodeEvent(t, e))
 			}
 			snapshot, err := s.Snapshot(meeting.ItemStream("i1"))
-			if must(t, err); string(snapshot) != string(last.Snapshot) {
+			must(t, err)
+			if string(snapshot) != string(last.Snapshot) {
 				t.Fatalf("folded %s\nserver %s", snapshot, last.Snapshot)
 			}
 		}

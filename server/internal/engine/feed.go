@@ -112,7 +112,11 @@ func newFeed(name string, epoch *LogEpochTracker, seq uint64) *streamFeed {
 }
 
 // setSeq moves the stream to seq and clears its caches.
-func (f *streamFeed) setSeq(seq uint64) { f.seq, f.snapshot, f.cachedResponses = seq, nil, nil }
+func (f *streamFeed) setSeq(seq uint64) {
+	f.seq = seq
+	f.snapshot = nil
+	f.cachedResponses = nil
+}
 
 // addRecentEvent stores an event so that it can be sent to clients that missed it and reconnect.
 func (f *streamFeed) addRecentEvent(e protocol.Event) {
@@ -154,10 +158,12 @@ func (f *streamFeed) subscribeResponse(sub Subscriber, position protocol.Positio
 		return frame
 	}
 	msg := protocol.Message{Type: protocol.TypeStream, Stream: f.name, Epoch: key.epoch, Seq: f.seq}
-	weight, encode := int64(protocol.TotalBodySize(events)), func() (protocol.Message, error) { msg.Events = events; return msg, nil }
+	weight := int64(protocol.TotalBodySize(events))
+	encode := func() (protocol.Message, error) { msg.Events = events; return msg, nil }
 	if key.afterSeq == 0 {
 		weight = f.snapshotBytes.Load()
-		encodeSnapshot, epoch := f.cachedSnapshot(snapshot), f.epoch
+		encodeSnapshot := f.cachedSnapshot(snapshot)
+		epoch := f.epoch
 		encode = func() (_ protocol.Message, err error) {
 			msg.PreviousEpochEnd = epoch.LastPositionSharedWithPreviousEpoch("", protocol.Position{Stream: msg.Stream, Epoch: position.Epoch})
 			msg.Snapshot, err = encodeSnapshot()
@@ -175,7 +181,8 @@ func (f *streamFeed) subscribeResponse(sub Subscriber, position protocol.Positio
 // cachedSnapshot returns a function that encodes the snapshot at the current sequence number at most once.
 func (f *streamFeed) cachedSnapshot(snapshot func() ([]byte, error)) func() ([]byte, error) {
 	if f.snapshot == nil {
-		name, size := f.name, f.snapshotBytes
+		name := f.name
+		size := f.snapshotBytes
 		f.snapshot = sync.OnceValues(func() ([]byte, error) {
 			data, err := snapshot()
 			if err != nil {

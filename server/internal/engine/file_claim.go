@@ -43,17 +43,21 @@ func (reg *Registry) findReasonsPersonMayUseFile(ctx context.Context, person mee
 		return nil, nil //nolint:nilnil // the command names no file
 	}
 	c := &fileAccessProof{hash: hash, isConfidential: reg.IsConfidential(hash)}
-	if attach, ok := cmd.(meeting.AttachDocument); ok && reg.isParticipant(string(person), attach.Source) && reg.mayCopyFrom(string(person), attach.Source, hash) {
+	attach, ok := cmd.(meeting.AttachDocument)
+	if ok && reg.isParticipant(string(person), attach.Source) && reg.mayCopyFrom(string(person), attach.Source, hash) {
 		_, ok, err := reg.MayReadFile(ctx, string(person), attach.Source, "", hash)
-		if c.isUploadedOrReadableElsewhere = ok; ok || err != nil {
+		c.isUploadedOrReadableElsewhere = ok
+		if ok || err != nil {
 			return c, err
 		}
 	}
-	if c.isUploadedOrReadableElsewhere = !c.isConfidential && reg.isIssuedSummaryOf(string(person), c.hash); c.isUploadedOrReadableElsewhere {
+	c.isUploadedOrReadableElsewhere = !c.isConfidential && reg.isIssuedSummaryOf(string(person), c.hash)
+	if c.isUploadedOrReadableElsewhere {
 		return c, nil
 	}
 	var err error
-	if c.isUploadedOrReadableElsewhere, err = reg.options.Files.WasUploadedBy(ctx, c.hash, string(person)); err != nil || c.isUploadedOrReadableElsewhere {
+	c.isUploadedOrReadableElsewhere, err = reg.options.Files.WasUploadedBy(ctx, c.hash, string(person))
+	if err != nil || c.isUploadedOrReadableElsewhere {
 		return c, err
 	}
 	streams, err := reg.options.Log.StreamsWithFile(ctx, c.hash)
@@ -69,7 +73,8 @@ func (reg *Registry) findReasonsPersonMayUseFile(ctx context.Context, person mee
 		if !reg.isSharedShelfOrParticipant(string(person), name.Meeting) || !reg.mayCopyFrom(string(person), name.Meeting, c.hash) {
 			continue
 		}
-		if _, c.isUploadedOrReadableElsewhere, err = reg.MayReadFile(ctx, string(person), name.Meeting, string(name.Item), c.hash); err != nil || c.isUploadedOrReadableElsewhere {
+		_, c.isUploadedOrReadableElsewhere, err = reg.MayReadFile(ctx, string(person), name.Meeting, string(name.Item), c.hash)
+		if err != nil || c.isUploadedOrReadableElsewhere {
 			return c, err
 		}
 	}

@@ -55,7 +55,9 @@ func (reg *Registry) FileUses(ctx context.Context) (uses []FileUse, err error) {
 		use.IsRepeat = body.Kind == task.Shown{}.Kind() || body.Kind == meeting.DocumentRemoved{}.Kind()
 		use.Stream, _ = protocol.ParseStoredStream(e.Stream)
 		forEachFile(body.Data, func(hash, name string) {
-			use.Hash, use.Name, use.IsRecord = hash, name, isRecord && hash != textAt(body.Data, "answer", "file", "hash")
+			use.Hash = hash
+			use.Name = name
+			use.IsRecord = isRecord && hash != textAt(body.Data, "answer", "file", "hash")
 			uses = append(uses, use)
 		})
 	}
@@ -155,7 +157,8 @@ func (reg *Registry) WaitForCommits(ctx context.Context) error {
 // RemovalTimes returns when each person who is no longer on the roster was removed. It reads the whole log.
 func (reg *Registry) RemovalTimes(ctx context.Context) (map[roster.PersonID]time.Time, error) {
 	entries, err := reg.options.Log.EntriesContaining(ctx, `"`+roster.PersonRemoved{}.Kind()+`"`)
-	times, removed := map[roster.PersonID]time.Time{}, reg.rosterActor.State().RemovedPersonIDs
+	times := map[roster.PersonID]time.Time{}
+	removed := reg.rosterActor.State().RemovedPersonIDs
 	for _, e := range entries {
 		event, _ := roster.DecodeEvent(e.Body) // other streams may contain the same text
 		if r, ok := event.(roster.PersonRemoved); ok && e.Stream == protocol.RoomStream && removed[r.Person] {

@@ -61,11 +61,13 @@ func TestWaitForCommitsIncludesDecidedCommands(t *testing.T) { // [H60]
 				fx.submitFileAndAssignTask()
 				before, err := fx.registry.FileUses(t.Context())
 				must(t, err)
-				release, waited := fx.log.blockAppends(), make(chan error, 1)
+				release := fx.log.blockAppends()
+				waited := make(chan error, 1)
 				go run(fx)
 				synctest.Wait()
 				go func() { waited <- fx.registry.WaitForCommits(t.Context()) }()
-				if synctest.Wait(); len(waited) > 0 {
+				synctest.Wait()
+				if len(waited) > 0 {
 					t.Error("WaitForCommits returned during a commit")
 				}
 				release()

@@ -46,7 +46,8 @@ type faultyLog struct {
 
 func (d *faultyLog) SaveSnapshots(ctx context.Context, owner string, reducerVersion int, all []engine.Snapshot) error {
 	d.mu.Lock()
-	killed, saving := d.dropsSnapshots, d.onSave
+	killed := d.dropsSnapshots
+	saving := d.onSave
 	d.mu.Unlock()
 	if killed {
 		return errors.New("killed")

@@ -61,9 +61,11 @@ func (reg *Registry) History(ctx context.Context, person, id string) (h History,
 		return h, false, err
 	}
 	events = meeting.CorrectTimes(events)
-	wasOutsideAudience, draftEnd := make([]bool, len(events)), 0
+	wasOutsideAudience := make([]bool, len(events))
+	draftEnd := 0
 	for i := range events {
-		if s = meeting.Apply(s, events[i]); s.Phase == meeting.Draft {
+		s = meeting.Apply(s, events[i])
+		if s.Phase == meeting.Draft {
 			draftEnd = i + 1
 		}
 		item := s.Items[events[i].Item]
@@ -94,7 +96,8 @@ func (reg *Registry) History(ctx context.Context, person, id string) (h History,
 			h.Withheld++
 			continue
 		}
-		h.Entries, pastIsHidden[e.Stream] = append(h.Entries, e), hidesPastFrom(s, who, events[i])
+		h.Entries = append(h.Entries, e)
+		pastIsHidden[e.Stream] = hidesPastFrom(s, who, events[i])
 	}
 	slices.Reverse(h.Entries)
 	return h, true, nil

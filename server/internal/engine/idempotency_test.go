@@ -14,7 +14,8 @@ import (
 // After a lost connection, the device resends its commands in order. A command that changed nothing the first time must
 // not be executed again, because it could then overwrite later changes.
 func TestRetriedNoOpIsNotExecutedLater(t *testing.T) { // [C4]
-	open, closed := meeting.SetAudience{ID: "i3"}, meeting.SetAudience{ID: "i3", Restricted: true}
+	open := meeting.SetAudience{ID: "i3"}
+	closed := meeting.SetAudience{ID: "i3", Restricted: true}
 	vote := func(mark int) meeting.Command {
 		return meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{mark}}}
 	}
@@ -33,7 +34,8 @@ func TestRetriedNoOpIsNotExecutedLater(t *testing.T) { // [C4]
 					fx.mustSubmit("head", "m1", showPageCommand(1))
 					fx.openVote(poll.NamesShownLive, func(plan *meeting.VotePlan) { plan.Poll.AllowChanges = true })
 					fx.castBallot("head", 0)
-					keys, results := []engine.CommandKey{}, []engine.CommandResult{}
+					keys := []engine.CommandKey{}
+					results := []engine.CommandResult{}
 					for _, w := range cmds {
 						who := "desk"
 						switch w.(type) {
@@ -85,7 +87,8 @@ func TestNoOpCommandsCauseNoWrite(t *testing.T) {
 func TestOrderIsPreservedAfterRetryableFailure(t *testing.T) { // [C6]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		first, second := fx.nextCommandKey("head"), fx.nextCommandKey("head")
+		first := fx.nextCommandKey("head")
+		second := fx.nextCommandKey("head")
 		fx.log.FailNext(errors.New("broken"))
 		assertEqual(t, "the first", <-fx.send(first, "m1", showPageCommand(2)), engine.CommandResult{Code: protocol.CodeUnavailable})
 		next := func() engine.CommandResult { return <-fx.sendAfter(first.CommandID, second, "m1", showPageCommand(5)) }

@@ -61,7 +61,8 @@ func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, feed *streamFe
 	ownCount, oldest := 0, -1
 	for i, o := range segments {
 		if o.AuthorID == s.AuthorID {
-			if ownCount++; oldest < 0 {
+			ownCount++
+			if oldest < 0 {
 				oldest = i
 			}
 		}
@@ -96,7 +97,8 @@ func (a *MeetingActor) flushLiveStrokes() {
 	for stream, segments := range a.presence.liveStrokesByStream {
 		delete(a.presence.liveStrokesByStream, stream)
 		if f, ok := a.feedByStream[stream]; ok && f.subscribers.len() > 0 {
-			if frame := a.presenceFrame(stream, protocol.Presence{Kind: protocol.PresenceKindLiveStrokes, Strokes: segments}); frame != nil {
+			frame := a.presenceFrame(stream, protocol.Presence{Kind: protocol.PresenceKindLiveStrokes, Strokes: segments})
+			if frame != nil {
 				a.deliverToLayerViewers(f, frame)
 			}
 		}
@@ -126,9 +128,11 @@ func (a *MeetingActor) checkStrokeBounds(person meeting.PersonID, c meeting.Comm
 	var strokes []ink.Stroke
 	switch c := c.(type) {
 	case meeting.AddStroke:
-		layer, strokes = meeting.LayerID{Item: c.Item, Document: c.Document}, []ink.Stroke{c.Stroke}
+		layer = meeting.LayerID{Item: c.Item, Document: c.Document}
+		strokes = []ink.Stroke{c.Stroke}
 	case meeting.ReplaceStrokes:
-		layer, strokes = meeting.LayerID{Item: c.Item, Document: c.Document}, c.Strokes
+		layer = meeting.LayerID{Item: c.Item, Document: c.Document}
+		strokes = c.Strokes
 	default:
 		return nil
 	}

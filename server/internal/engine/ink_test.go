@@ -56,7 +56,8 @@ func TestStrokesUseOnlyLayerStream(t *testing.T) {
 			}
 		}
 		late := fx.newSubscriberTo("guest", layerStream)
-		if l := decodeLayer(t, late.takeMessages(t)[0]); l.Len() != 1 || l.StrokesOnPage(3)[0].Author != "head" || l.StrokesOnPage(3)[0].At == 0 {
+		l := decodeLayer(t, late.takeMessages(t)[0])
+		if l.Len() != 1 || l.StrokesOnPage(3)[0].Author != "head" || l.StrokesOnPage(3)[0].At == 0 {
 			t.Errorf("a late reader has %v", l.StrokesOnPage(0))
 		}
 	})
@@ -67,7 +68,8 @@ func TestHiddenLayerStrokesAreNotSent(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		fx.mustSubmit("head", "m1", addStrokeCommand(t, "before"))
-		here, chair := fx.newSubscriberTo("member", layerStream), fx.newSubscriberTo("head", layerStream)
+		here := fx.newSubscriberTo("member", layerStream)
+		chair := fx.newSubscriberTo("head", layerStream)
 		snapshot := here.takeMessages(t)[0]
 		chair.takeMessages(t)
 		fx.mustSubmit("head", "m1", hide(true))
@@ -78,7 +80,8 @@ func TestHiddenLayerStrokesAreNotSent(t *testing.T) {
 		expectMessages(t, "layer subscriber while hidden", here.takeMessages(t))
 		expectMessages(t, "the chair", chair.takeMessages(t), "event "+layerStream+" layer.hidden", "event "+layerStream+" stroke.added",
 			"event "+layerStream+" stroke.added", "event "+layerStream+" strokes.erased")
-		late, back := fx.newSubscriberTo("deputy", layerStream), &fakeSubscriber{personID: "member"}
+		late := fx.newSubscriberTo("deputy", layerStream)
+		back := &fakeSubscriber{personID: "member"}
 		fx.subscribe(back, protocol.Position{Stream: layerStream, Epoch: snapshot.Epoch, Seq: snapshot.Seq})
 		for who, r := range map[string]*fakeSubscriber{"new subscriber": late, "resuming subscriber": back} {
 			if m := r.takeMessages(t)[0]; string(m.Snapshot) != `{"hidden":true}` || m.Seq != 0 || m.Epoch == snapshot.Epoch {
@@ -188,7 +191,9 @@ func liveStrokePresence(t testingT, id string, from int, points ...ink.Point) pr
 func TestLiveStrokes(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		head, member, unsubscribed := fx.newSubscriberTo("head", layerStream), fx.newSubscriberTo("member", layerStream, "item/m1/i1"), fx.newSubscriberTo("deputy", "item/m1/i1")
+		head := fx.newSubscriberTo("head", layerStream)
+		member := fx.newSubscriberTo("member", layerStream, "item/m1/i1")
+		unsubscribed := fx.newSubscriberTo("deputy", "item/m1/i1")
 		time.Sleep(time.Second)
 		for _, r := range []*fakeSubscriber{head, member, unsubscribed} {
 			r.takeMessages(t)
@@ -221,7 +226,8 @@ func TestLiveStrokes(t *testing.T) {
 func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		head, member := fx.newSubscriberTo("head", layerStream), fx.newSubscriberTo("member", layerStream)
+		head := fx.newSubscriberTo("head", layerStream)
+		member := fx.newSubscriberTo("member", layerStream)
 		stranger := &fakeSubscriber{personID: "deputy"}
 		segment := liveStrokePresence(t, "s", 0, ink.Point{X: 1})
 		checkFrames := func(what string, r *fakeSubscriber, body protocol.Presence, want int) {
@@ -270,7 +276,9 @@ func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 func TestLaserPointer(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		head, wall, member := fx.newSubscriberTo("head", "item/m1/i1"), fx.newSubscriberTo("wall", "item/m1/i1"), fx.newSubscriberTo("member", "item/m1/i1")
+		head := fx.newSubscriberTo("head", "item/m1/i1")
+		wall := fx.newSubscriberTo("wall", "item/m1/i1")
+		member := fx.newSubscriberTo("member", "item/m1/i1")
 		at := func(x float64, page int) protocol.Presence {
 			return protocol.Presence{Kind: protocol.PresenceKindLaserPointer, Document: "d1", Version: 1, Page: page, X: x, Y: 40, FollowerCount: 7}
 		}
@@ -289,7 +297,8 @@ func TestLaserPointer(t *testing.T) {
 		assertEqual(t, "on another page", take(head, at(12.5, 2)), []protocol.Presence(nil))
 		assertEqual(t, "nowhere", take(head, at(1e9, 1)), []protocol.Presence(nil))
 		off := at(0, 1)
-		off.PointerLeftPage, off.FollowerCount = true, 0
+		off.PointerLeftPage = true
+		off.FollowerCount = 0
 		assertEqual(t, "taken away", take(head, off), []protocol.Presence{off})
 		later := fx.newSubscriberTo("deputy", "item/m1/i1")
 		time.Sleep(time.Second)

@@ -31,7 +31,8 @@ func (reg *Registry) RecordLoading(person meeting.PersonID) {
 
 // loadingParticipants returns the participants of a meeting whose browser is loading, and who are not among connected.
 func (reg *Registry) loadingParticipants(s meeting.State, connected map[meeting.PersonID]bool) (out []meeting.PersonID) {
-	l, now := &reg.loading, reg.Now()
+	l := &reg.loading
+	now := reg.Now()
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	maps.DeleteFunc(l.lastSeen, func(_ meeting.PersonID, at time.Time) bool { return now.Sub(at).Abs() > loadingTimeout })

@@ -52,7 +52,8 @@ func (reg *Registry) ClosedMeetings() (ids []string) {
 	changedAt := map[string]time.Time{}
 	for id, s := range reg.summaryByMeeting {
 		if isClosed(s.body.Phase) {
-			ids, changedAt[id] = append(ids, id), s.ChangedAt
+			ids = append(ids, id)
+			changedAt[id] = s.ChangedAt
 		}
 	}
 	reg.mu.Unlock()

@@ -96,7 +96,8 @@ func (reg *Registry) ExecuteTrustedIfUnchanged(ctx context.Context, id string, p
 		var before *MeetingActor
 		var stateVersion uint64
 		err := reg.runOnMeeting(ctx, id, func(actor *MeetingActor) error {
-			before, stateVersion = actor, actor.stateVersion
+			before = actor
+			stateVersion = actor.stateVersion
 			return nil
 		})
 		if err != nil {
@@ -158,7 +159,8 @@ func (reg *Registry) NumberOfficial(ctx context.Context, id string, person meeti
 		defer reg.numberMu.Unlock()
 		now := actor.eventTime()
 		current, _ := actor.state.OfficialDocument(cmd.OfficialRef).Version(cmd.Version)
-		number, isInDoubt := &cmd.Number, actor.isInDoubt()
+		number := &cmd.Number
+		isInDoubt := actor.isInDoubt()
 		isDateUnconfirmed := isInDoubt && number.Date == "" && current.Number.Date == ""
 		number.Date = cmp.Or(number.Date, current.Number.Date, now.In(workday.VietnamTimeZone).Format(time.DateOnly))
 		year := number.Day().Year()
@@ -170,7 +172,8 @@ func (reg *Registry) NumberOfficial(ctx context.Context, id string, person meeti
 		if _, err := meeting.Decide(actor.state, sender, cmd, now); err != nil {
 			return err // so that only those who may take a number learn which ones are in use
 		}
-		if _, isKnown := reg.options.LastSerial(current.Issuing.Issuer, cmd.Type, year); !isKnown && number.Serial != current.Number.Serial {
+		_, isKnown := reg.options.LastSerial(current.Issuing.Issuer, cmd.Type, year)
+		if !isKnown && number.Serial != current.Number.Serial {
 			return &meeting.Refusal{Code: protocol.CodeLastSerialUnknown, What: "last_serial"}
 		}
 		if isDateUnconfirmed {

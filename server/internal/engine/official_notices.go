@@ -89,7 +89,8 @@ func unsubmittedNoticesOf(s meeting.State, closedAt time.Time) (out []officialNo
 
 func newOfficialNotice(s meeting.State, ref meeting.OfficialRef, step official.Step) protocol.OfficialNotice {
 	doc := s.OfficialDocument(ref)
-	v, until := doc.Latest(), time.Time{}
+	v := doc.Latest()
+	until := time.Time{}
 	switch step {
 	case official.StepComment:
 		until = v.CommentsUntil

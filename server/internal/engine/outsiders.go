@@ -46,7 +46,8 @@ func (ra *RosterActor) unsubscribe(ctx context.Context, sub Subscriber) error {
 func (ra *RosterActor) deliverToOutsiders(events []roster.Event, at time.Time) {
 	for sub := range ra.seqByOutsider {
 		for _, e := range events {
-			if e = roster.EventForOutsider(e, roster.PersonID(sub.Person())); e == nil {
+			e = roster.EventForOutsider(e, roster.PersonID(sub.Person()))
+			if e == nil {
 				continue
 			}
 			body, _ := roster.EncodeEvent(e) // it was encoded for the log

@@ -131,8 +131,15 @@ func (req *presenceRequest) handle(actor *MeetingActor) {
 			return
 		}
 		v := req.body
-		v.Following, v.FollowerCount, v.IndependentReaderCount, v.X, v.Y, v.PointerLeftPage, v.Strokes = false, 0, 0, 0, 0, false, nil
-		i.viewport, i.viewportChanged = &v, true
+		v.Following = false
+		v.FollowerCount = 0
+		v.IndependentReaderCount = 0
+		v.X = 0
+		v.Y = 0
+		v.PointerLeftPage = false
+		v.Strokes = nil
+		i.viewport = &v
+		i.viewportChanged = true
 		actor.presence.armTimer()
 	}
 }

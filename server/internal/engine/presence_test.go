@@ -38,8 +38,11 @@ func followingStatusPresence(following bool) protocol.Presence {
 func TestFollowerCounts(t *testing.T) { // [N5] [N6]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		head, member, phone := fx.newSubscriberTo("head", "item/m1/i1"), fx.newSubscriberTo("member", "item/m1/i1"), fx.newSubscriberTo("member", "item/m1/i1")
-		deputy, wall := fx.newSubscriberTo("deputy", "item/m1/i1"), fx.newSubscriberTo("wall", "item/m1/i1")
+		head := fx.newSubscriberTo("head", "item/m1/i1")
+		member := fx.newSubscriberTo("member", "item/m1/i1")
+		phone := fx.newSubscriberTo("member", "item/m1/i1")
+		deputy := fx.newSubscriberTo("deputy", "item/m1/i1")
+		wall := fx.newSubscriberTo("wall", "item/m1/i1")
 		time.Sleep(time.Second)
 		for _, r := range []*fakeSubscriber{head, member, phone, deputy, wall} {
 			r.takeMessages(t)
@@ -66,7 +69,8 @@ func TestFollowerCounts(t *testing.T) { // [N5] [N6]
 func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		head, member := fx.newSubscriberTo("head", "item/m1/i1"), fx.newSubscriberTo("member", "item/m1/i1")
+		head := fx.newSubscriberTo("head", "item/m1/i1")
+		member := fx.newSubscriberTo("member", "item/m1/i1")
 		time.Sleep(time.Second)
 		member.takeMessages(t)
 		view := protocol.Presence{Kind: protocol.PresenceKindPresenterViewport, Document: "d1", Version: 1, Page: 1, ViewportTop: 0.25, ViewportHeight: 0.5}
@@ -106,7 +110,8 @@ func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 func TestPresenceIsSentOnlyToItemAudience(t *testing.T) { // [N2]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		head, guest := fx.newSubscriberTo("head", "item/m1/i1"), fx.newSubscriberTo("guest", "item/m1/i1")
+		head := fx.newSubscriberTo("head", "item/m1/i1")
+		guest := fx.newSubscriberTo("guest", "item/m1/i1")
 		fx.sendPresence(guest, "item/m1/i1", followingStatusPresence(true))
 		time.Sleep(time.Second)
 		assertEqual(t, "with the guest", takePresence(t, head, protocol.PresenceKindFollowerCount), []protocol.Presence{{Kind: protocol.PresenceKindFollowerCount, FollowerCount: 1}})

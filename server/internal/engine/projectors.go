@@ -26,14 +26,16 @@ func (l accountLists) equal(other accountLists) bool {
 }
 
 func (l accountLists) applyTo(s meeting.State) meeting.State {
-	s.RoomProjectors, s.ExcludedFromLibrary = l.projectors, l.excludedFromLibrary
+	s.RoomProjectors = l.projectors
+	s.ExcludedFromLibrary = l.excludedFromLibrary
 	return s
 }
 
 // refreshAccounts updates the meeting's accountLists, and unsubscribes the accounts that have lost access.
 func (a *MeetingActor) refreshAccounts() {
 	if lists := a.options.accounts(); !lists.equal(accountListsOf(a.state)) {
-		a.state, a.isSummaryStale = lists.applyTo(a.state), true
+		a.state = lists.applyTo(a.state)
+		a.isSummaryStale = true
 		a.unsubscribeThoseWithoutAccess()
 	}
 }

@@ -78,7 +78,8 @@ func TestProjectorReceivesNoRestrictedItem(t *testing.T) { // [A1a] [A4]
 			if m.Stream == "item/m1/i2" && m.Code != protocol.CodeNotFound {
 				t.Errorf("of the restricted item: %+v", m)
 			}
-			if text := string(m.Snapshot) + string(m.Body); strings.Contains(text, "Kín") || strings.Contains(text, "kin.pdf") || strings.Contains(text, fakeHash("b")) {
+			text := string(m.Snapshot) + string(m.Body)
+			if strings.Contains(text, "Kín") || strings.Contains(text, "kin.pdf") || strings.Contains(text, fakeHash("b")) {
 				t.Errorf("message leaks restricted content: %s", text)
 			}
 		}

@@ -121,7 +121,9 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 		options.Stats = &Stats{}
 	}
 	reg := &Registry{actorByMeeting: map[string]*loadingActor{}, summaryByMeeting: map[string]cachedMeetingSummary{}, searchCache: newSearchCache()}
-	reg.summaryChanged, reg.scheduleChanged, reg.closedMeetingChanged = make(chan struct{}, 1), make(chan struct{}, 1), make(chan struct{}, 1)
+	reg.summaryChanged = make(chan struct{}, 1)
+	reg.scheduleChanged = make(chan struct{}, 1)
+	reg.closedMeetingChanged = make(chan struct{}, 1)
 	reg.confidential = newConfidentialIndex()
 	options.onSummary = reg.onSummary
 	options.room = func() roster.State { return reg.rosterActor.State() }
@@ -133,8 +135,10 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	options.onOfficeChanged = reg.followOffice
 	options.onPersonRemoved = func(who roster.PersonID) { reg.tasks.onPersonRemoved(who) }
 	options.storedSummary = reg.storedSummary
-	options.onEvicted, options.stateVersionCounter = reg.removeEvicted, &atomic.Uint64{}
-	options.revisionByMeeting, options.highestSecretOrder = &sync.Map{}, &atomic.Int64{}
+	options.onEvicted = reg.removeEvicted
+	options.stateVersionCounter = &atomic.Uint64{}
+	options.revisionByMeeting = &sync.Map{}
+	options.highestSecretOrder = &atomic.Int64{}
 	reg.options = options
 	var err error
 	if reg.epoch, err = openEpoch(ctx, options.Log); err != nil {
@@ -253,7 +257,8 @@ func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
 		c.OnResult(CommandResult{Code: protocol.CodeNotAllowed, RefusalSubject: "person"})
 		return nil
 	}
-	c.Actor.IsRoomSecretary, c.Actor.IsServer = who.IsSecretary(), false
+	c.Actor.IsRoomSecretary = who.IsSecretary()
+	c.Actor.IsServer = false
 	c.Actor.IsOutsideIndependentLAN = reg.options.IsIndependentLAN == nil || !reg.options.IsIndependentLAN()
 	creation, create := c.Payload.(meeting.Create)
 	mayStart := create && reg.mayCreate(who, creation.Purpose, id)
@@ -291,7 +296,9 @@ func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command,
 		return err
 	}
 	room := reg.rosterActor.State()
-	c.Payload, c.Actor.RemovedFromRoster, c.Actor.Roster = cmd, room.RemovedPersonIDs, room
+	c.Payload = cmd
+	c.Actor.RemovedFromRoster = room.RemovedPersonIDs
+	c.Actor.Roster = room
 	return actor.enqueueRequest(ctx, &c)
 }
 
@@ -317,21 +324,26 @@ func (reg *Registry) fillTrustedFields(ctx context.Context, c meeting.Command, a
 		return c, nil
 	case meeting.AttachDocument:
 		f, err := reg.lookUpFileInfo(ctx, c.Hash)
-		c.Pages, c.Bytes, c.Handling = f.PageCount, f.SizeBytes, reg.inheritHandling(c.Handling, c.Hash)
+		c.Pages = f.PageCount
+		c.Bytes = f.SizeBytes
+		c.Handling = reg.inheritHandling(c.Handling, c.Hash)
 		return c, err
 	case meeting.ReplaceDocument:
 		f, err := reg.lookUpFileInfo(ctx, c.Hash)
-		c.Pages, c.Bytes = f.PageCount, f.SizeBytes
+		c.Pages = f.PageCount
+		c.Bytes = f.SizeBytes
 		return c, err
 	case meeting.AnswerConsultation:
 		if c.File.Hash != "" {
 			f, err := reg.lookUpFileInfo(ctx, c.File.Hash)
-			c.File.Pages, c.File.Bytes = f.PageCount, f.SizeBytes
+			c.File.Pages = f.PageCount
+			c.File.Bytes = f.SizeBytes
 			return c, err
 		}
 	case meeting.Submit:
 		f, err := reg.lookUpFileInfo(ctx, c.Hash)
-		c.Pages, c.Bytes = f.PageCount, f.SizeBytes
+		c.Pages = f.PageCount
+		c.Bytes = f.SizeBytes
 		return c, err
 	}
 	return c, nil

@@ -61,7 +61,8 @@ func (r *MeetingReplayer) Apply(e LogEntry) error {
 	if err != nil {
 		return err
 	}
-	if r.events = append(r.events, event); event.ChangesTimes() && event.Stream.Kind == meeting.StreamMeeting {
+	r.events = append(r.events, event)
+	if event.ChangesTimes() && event.Stream.Kind == meeting.StreamMeeting {
 		r.State = replay(r.events)
 	} else {
 		r.State = meeting.Apply(r.State, event)

@@ -53,7 +53,8 @@ func TestReplayedStateEqualsLiveState(t *testing.T) { // [R3] [C4] [C6]
 				}
 				// No receipts are stored for a meeting that does not exist, also not for a refused attempt to create it.
 				s, err := fx.registry.UnfilteredState(context.Background(), g.meeting)
-				if answered = append(answered, g); err == nil && s.Exists() && g.result.RefusalSubject != "meeting" {
+				answered = append(answered, g)
+				if err == nil && s.Exists() && g.result.RefusalSubject != "meeting" {
 					all = append(all, g)
 				}
 			}
@@ -173,7 +174,8 @@ func generateRandomCommand(t *rapid.T) issuedCommand {
 	pick := func(label string, all ...string) string { return rapid.SampledFrom(all).Draw(t, label) }
 	who := pick("who", "desk", "desk", "desk", "clerk", "head", "head", "head", "deputy", "member", "guest", "wall", "outsider")
 	someone := meeting.PersonID(pick("someone", "clerk", "head", "deputy", "member", "guest", "outsider"))
-	item, other := meeting.ItemID(pick("item", "i1", "i1", "i2", "i3", "i4")), meeting.ItemID(pick("other", "", "i1", "i3"))
+	item := meeting.ItemID(pick("item", "i1", "i1", "i2", "i3", "i4"))
+	other := meeting.ItemID(pick("other", "", "i1", "i3"))
 	document := meeting.DocumentID(pick("document", "d1", "d1", "d2"))
 	content := fakeHash(pick("hash", "a", "b", "c"))
 	details := meeting.ItemDetails{Title: pick("title", "Một", "Hai", "Ba", ""), Reporter: meeting.PersonID(pick("reporter", "", "member", "guest"))}

@@ -239,7 +239,8 @@ func runUntilClientsAreIdle(fx *fixture, all []*testClient) {
 }
 
 func checkConverged(fx *fixture, all []*testClient) {
-	traces, last := map[string]bool{}, map[string]int{}
+	traces := map[string]bool{}
+	last := map[string]int{}
 	for _, id := range []string{"m1", "m2"} {
 		saved, err := fx.log.Load(context.Background(), protocol.MeetingStream(id), -1)
 		if err != nil {

@@ -181,7 +181,8 @@ func TestNoResumeAcrossPublicTitleChange(t *testing.T) { // [R4]
 func TestSlowSubscriberDoesNotBlockOthers(t *testing.T) { // [R7]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		slow, quick := fx.newSubscriberTo("member", "item/m1/i1"), fx.newSubscriberTo("deputy", "item/m1/i1")
+		slow := fx.newSubscriberTo("member", "item/m1/i1")
+		quick := fx.newSubscriberTo("deputy", "item/m1/i1")
 		at := takeStreamMessage(t, slow)
 		quick.takeMessages(t)
 		fx.mustSubmit("head", "m1", showPageCommand(2))
@@ -269,7 +270,8 @@ func TestMissedEventsFitIntoAMessage(t *testing.T) { // [R2]
 				s := addStrokeCommand(t, fmt.Sprint(size, "-", i))
 				s.Stroke.Ink = long
 				fx.mustSubmit("head", "m1", s)
-				ids, size = append(ids, s.Stroke.ID), size+len(long)
+				ids = append(ids, s.Stroke.ID)
+				size = size + len(long)
 			}
 			fx.mustSubmit("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: ids})
 		}

@@ -170,7 +170,8 @@ func (ra *RosterActor) affectsMeetings(c roster.Command) bool {
 }
 
 func (ra *RosterActor) execute(ctx context.Context, by roster.Actor, c roster.Command) error {
-	now, before := ra.options.Clock.Now(), ra.stream.state
+	now := ra.options.Clock.Now()
+	before := ra.stream.state
 	by.Today = org.DateOf(now)
 	events, err := roster.Decide(before, by, c)
 	if err != nil || len(events) == 0 {

@@ -41,7 +41,8 @@ func decode(t testingT, data []byte, into any) {
 
 func TestRoster(t *testing.T) { // [T1] [T3]
 	withFixture(t, func(t *testing.T, fx *fixture) {
-		ctx, rosterActor := context.Background(), fx.registry.Roster()
+		ctx := context.Background()
+		rosterActor := fx.registry.Roster()
 		r := fx.newSubscriberTo("member", "room")
 		expectMessages(t, "joined", r.takeMessages(t), "stream room")
 		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, roster.SetRoomName{Name: "Phòng họp số 1"}))
@@ -89,7 +90,8 @@ func TestRosterIsRestoredFromItsSnapshot(t *testing.T) {
 
 func TestRosterChangeIsSavedBeforeItIsVisible(t *testing.T) { // [C5] [C6]
 	withFixture(t, func(t *testing.T, fx *fixture) {
-		ctx, rosterActor := context.Background(), fx.registry.Roster()
+		ctx := context.Background()
+		rosterActor := fx.registry.Roster()
 		r := fx.newSubscriberTo("member", "room")
 		r.takeMessages(t)
 		before := rosterActor.State()

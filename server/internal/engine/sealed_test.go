@@ -24,7 +24,8 @@ func TestSealedBallotsAreUnreadable(t *testing.T) {
 		fx.submitAndWait("member", "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}, Remark: "chưa đồng tình"}})
 		fx.submitAndWait("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 		for _, m := range r.takeMessages(t) {
-			if s := string(m.Body) + string(m.Snapshot); strings.Contains(s, "chưa đồng tình") || strings.Contains(s, "vote.ballot_sealed") || strings.Contains(s, "vote.counted") {
+			s := string(m.Body) + string(m.Snapshot)
+			if strings.Contains(s, "chưa đồng tình") || strings.Contains(s, "vote.ballot_sealed") || strings.Contains(s, "vote.counted") {
 				t.Errorf("%s %s %s", m.Type, m.Stream, s)
 			}
 		}

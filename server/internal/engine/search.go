@@ -115,10 +115,13 @@ func (m SearchableMeeting) Documents() []ReadableFile {
 
 // SearchHitForPage returns the search hit for a page of a document.
 func (m SearchableMeeting) SearchHitForPage(d ReadableFile, page int) protocol.MeetingHit {
-	if state, ref := m.indexedMeeting.state, d.Official; ref.Type != "" {
+	state := m.indexedMeeting.state
+	ref := d.Official
+	if ref.Type != "" {
 		v, _ := state.OfficialDocument(ref).Version(d.Version)
 		hit := search.OfficialLocation(state, meeting.OfficialVersion{Ref: ref, Version: v})
-		hit.In, hit.Page = protocol.HitInPage, page
+		hit.In = protocol.HitInPage
+		hit.Page = page
 		return hit
 	}
 	doc, _ := m.indexedMeeting.state.Contents[d.Item].Document(d.Document)
@@ -181,7 +184,10 @@ func (reg *Registry) indexedMeetingFor(ctx context.Context, id string) (*indexed
 	if actor := reg.runningActor(id); actor != nil {
 		var state meeting.State
 		var stateVersion uint64
-		err := actor.runOnActorGoroutine(ctx, func() { state, stateVersion = actor.state, actor.stateVersion })
+		err := actor.runOnActorGoroutine(ctx, func() {
+			state = actor.state
+			stateVersion = actor.stateVersion
+		})
 		if errors.Is(err, errEvicted) {
 			<-actor.done
 			return reg.indexedMeetingFor(ctx, id)

@@ -52,7 +52,8 @@ func (s snapshotSize) grow(entries []LogEntry, limit int, before, after func() (
 
 // checkSnapshotSizes refuses events that would make a stream of the pending batch too large. after is the state with them.
 func (a *MeetingActor) checkSnapshotSizes(sender meeting.PersonID, events []meeting.Event, entries []LogEntry, after meeting.State) error {
-	before, limit := a.batch.state, maxSnapshotBytesForMembers
+	before := a.batch.state
+	limit := maxSnapshotBytesForMembers
 	if p := before.People[sender]; sender == "" || p.HasRole(meeting.Secretary) || p.HasRole(meeting.Chair) {
 		limit = maxSnapshotBytes
 	}

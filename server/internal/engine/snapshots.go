@@ -43,7 +43,8 @@ func (a *MeetingActor) saveSnapshots() {
 		return
 	}
 	snapshots := a.snapshotsToSave(snapshotGrowthDivisor)
-	if a.snapshotSaver.eventsSinceCheck = 0; len(snapshots) == 0 {
+	a.snapshotSaver.eventsSinceCheck = 0
+	if len(snapshots) == 0 {
 		return
 	}
 	for _, s := range snapshots {
@@ -105,7 +106,8 @@ func (a *MeetingActor) writeSnapshots(snapshots []pendingSnapshot) (ok bool) {
 			return false
 		}
 		group = append(group, Snapshot{Stream: s.stream, Seq: s.seq, State: state})
-		if size += len(state); size < maxSnapshotWriteBytes && i < len(snapshots)-1 {
+		size += len(state)
+		if size < maxSnapshotWriteBytes && i < len(snapshots)-1 {
 			continue
 		}
 		ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
@@ -115,7 +117,8 @@ func (a *MeetingActor) writeSnapshots(snapshots []pendingSnapshot) (ok bool) {
 			slog.Warn("cannot save snapshots", "owner", a.streamGroupName, "err", err)
 			return false
 		}
-		group, size = nil, 0
+		group = nil
+		size = 0
 	}
 	return true
 }

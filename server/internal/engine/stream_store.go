@@ -56,7 +56,8 @@ type streamChange[S any] struct {
 
 // append gives e the stream's name and next sequence number, and adds it to the change.
 func (c *streamChange[S]) append(e LogEntry) {
-	e.Stream, e.Seq = c.feed.name, c.feed.seq+1+uint64(len(c.entries))
+	e.Stream = c.feed.name
+	e.Seq = c.feed.seq + 1 + uint64(len(c.entries))
 	c.entries = append(c.entries, e)
 }
 
@@ -116,7 +117,8 @@ func (s *streamStore[S, E]) load(ctx context.Context, name string) (*storedStrea
 		}
 		stream.feed.addRecentEvent(e.wireEvent())
 	}
-	stream.state, stream.eventsSinceSnapshot = s.model.apply(stream.state, events...), len(events)
+	stream.state = s.model.apply(stream.state, events...)
+	stream.eventsSinceSnapshot = len(events)
 	s.lastEventAt = laterTime(s.lastEventAt, saved.LastEntryAt)
 	s.cache(stream)
 	return stream, nil
@@ -178,7 +180,8 @@ func (s *streamStore[S, E]) commit(batch LogWriteBatch, changes []*streamChange[
 			c.feed.addRecentEvent(e.wireEvent())
 			s.broadcast(c.feed, eventMessage(e.Stream, e.wireEvent()))
 		}
-		if c.eventsSinceSnapshot += len(c.entries); c.eventsSinceSnapshot >= eventsBetweenSnapshots {
+		c.eventsSinceSnapshot += len(c.entries)
+		if c.eventsSinceSnapshot >= eventsBetweenSnapshots {
 			s.saveSnapshot(ctx, c.storedStream)
 		}
 	}
@@ -267,6 +270,7 @@ func (r *streamReplayer[S, E]) Check(s Snapshot) error {
 }
 
 func (r *streamReplayer[S, E]) current() S {
-	r.state, r.events = r.model.apply(r.state, r.events...), nil
+	r.state = r.model.apply(r.state, r.events...)
+	r.events = nil
 	return r.state
 }

@@ -29,13 +29,15 @@ func TestSubmissionToDraftMeeting(t *testing.T) { // [C34] [A8a] [H14]
 		if r := fx.mustSubmit("member", "m1", submit); len(r.Positions) != 0 {
 			t.Errorf("Positions = %+v, want none that the submitter cannot read", r.Positions)
 		}
-		submit.Submission, submit.Hash = "h2", fakeHash("b") // knows the hash but has not uploaded the file
+		submit.Submission = "h2"
+		submit.Hash = fakeHash("b") // knows the hash but has not uploaded the file
 		if r := fx.submitAndWait("member", "m1", submit); r.Code != protocol.CodeNotFound || r.RefusalSubject != "hash" {
 			t.Errorf("a file of others: %+v", r)
 		}
 		readers := func() (out []string) {
 			for _, who := range allTestPeople {
-				if name, ok, err := fx.registry.MayReadFile(context.Background(), who, "m1", "i2", fakeHash("e")); ok && err == nil && name == "to-trinh.docx" {
+				name, ok, err := fx.registry.MayReadFile(context.Background(), who, "m1", "i2", fakeHash("e"))
+				if ok && err == nil && name == "to-trinh.docx" {
 					out = append(out, who)
 				}
 			}

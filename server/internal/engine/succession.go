@@ -32,7 +32,8 @@ func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 		a.voteScheduler.chairAbsentSince = time.Time{}
 		return false, false
 	}
-	chairConnected, substituteConnected := false, false
+	chairConnected := false
+	substituteConnected := false
 	if f, ok := a.feedByStream[protocol.MeetingStream(a.id)]; ok {
 		for sub := range f.subscribers.all() {
 			who := meeting.PersonID(sub.Person())
@@ -113,7 +114,8 @@ func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, remover roste
 // interrupted the repair. The first room secretary becomes the secretary of each meeting that has none. A closed meeting
 // is repaired only if it has no secretary.
 func (reg *Registry) reassignOrphanedMeetingsAtStart(ctx context.Context) {
-	if err := reg.reassignOrphanedMeetings(ctx, roster.Person{}, func(b meetingSummaryBody) bool { return b.Phase != string(meeting.Closed) }); err != nil {
+	err := reg.reassignOrphanedMeetings(ctx, roster.Person{}, func(b meetingSummaryBody) bool { return b.Phase != string(meeting.Closed) })
+	if err != nil {
 		slog.Error("cannot reassign orphaned meetings", "err", err)
 	}
 }

@@ -37,7 +37,8 @@ func (fx *fixture) disconnect(subscriber *fakeSubscriber) {
 func TestChairDisconnects(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		head, clerk := fx.newSubscriberTo("head", "meeting/m1"), fx.newSubscriberTo("clerk", "meeting/m1")
+		head := fx.newSubscriberTo("head", "meeting/m1")
+		clerk := fx.newSubscriberTo("clerk", "meeting/m1")
 		if r := fx.submitAndWait("clerk", "m1", meeting.AllowActing{Person: "clerk", On: true}); r.Code != "not_allowed" {
 			t.Errorf("a secretary took over from a chair who is there: %+v", r)
 		}

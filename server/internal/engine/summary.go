@@ -119,8 +119,11 @@ func (b meetingSummaryBody) summaryForPerson(person string, stored StoredMeeting
 		return protocol.MeetingSummary{}, false
 	}
 	out := b.MeetingSummary
-	out.Roles, out.RSVP, out.OfficialAt = roles, b.RSVPByPerson[person], b.OfficialAtByPerson[person]
-	out.Changed, out.Consultation.Answer = stored.ChangedAt, b.AnswerByPerson[person]
+	out.Roles = roles
+	out.RSVP = b.RSVPByPerson[person]
+	out.OfficialAt = b.OfficialAtByPerson[person]
+	out.Changed = stored.ChangedAt
+	out.Consultation.Answer = b.AnswerByPerson[person]
 	if slices.Contains(roles, string(meeting.Secretary)) {
 		return out, true
 	}
@@ -146,7 +149,8 @@ func (reg *Registry) SittingStart(person string) (start time.Time, ok bool) {
 	for _, s := range reg.summaryByMeeting {
 		if s.body.isMeeting() && (s.body.Phase == string(meeting.Open) || s.body.Phase == string(meeting.Paused)) {
 			if _, takesPart := s.body.RolesByPerson[person]; takesPart && (!ok || s.body.Since.Before(start)) {
-				start, ok = s.body.Since, true
+				start = s.body.Since
+				ok = true
 			}
 		}
 	}

@@ -15,7 +15,8 @@ import (
 func TestAdminTakesOverMeeting(t *testing.T) { // [C35] [H14]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()
-		if err := fx.registry.Roster().Do(context.Background(), roster.Actor{IsOwner: true}, roster.SetPerson{Person: roster.Person{ID: "outsider", Name: "Văn thư", Admin: true}}); err != nil {
+		err := fx.registry.Roster().Do(context.Background(), roster.Actor{IsOwner: true}, roster.SetPerson{Person: roster.Person{ID: "outsider", Name: "Văn thư", Admin: true}})
+		if err != nil {
 			t.Fatal(err)
 		}
 		assertEqual(t, "takeover candidates", fx.registry.TakeoverCandidates("outsider"), []protocol.TakeoverCandidate{{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "draft", Secretaries: []string{"clerk", "desk"}}})
@@ -26,7 +27,8 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35] [H14]
 		if len(fx.registry.TakeoverCandidates("outsider")) != 0 || len(fx.registry.Meetings("outsider")) != 1 {
 			t.Error("meeting was not taken over")
 		}
-		if s := string(fx.view("outsider", "m1")["meeting/m1"].Snapshot); !strings.Contains(s, "Văn thư") || strings.Contains(s, "Người khác") {
+		s := string(fx.view("outsider", "m1")["meeting/m1"].Snapshot)
+		if !strings.Contains(s, "Văn thư") || strings.Contains(s, "Người khác") {
 			t.Errorf("client-supplied name was used: %s", s)
 		}
 		fx.mustSubmit("outsider", "m1", meeting.Publish{})

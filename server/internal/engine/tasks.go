@@ -144,13 +144,15 @@ func (t *Tasks) execute(ctx context.Context, k CommandKey, cmd resolvedTaskComma
 		return r, err
 	}
 	cmd.actor.IsClockInDoubt = t.registry.Clock().IsInDoubt()
-	if erased := t.registry.rosterActor.State().ErasedFiles; slices.ContainsFunc(filesOf(cmd.commandAsReceived), func(f task.File) bool { return erased[f.Hash] }) {
+	erased := t.registry.rosterActor.State().ErasedFiles
+	if slices.ContainsFunc(filesOf(cmd.commandAsReceived), func(f task.File) bool { return erased[f.Hash] }) {
 		cmd.refusal = &meeting.Refusal{Code: meeting.NotFound, What: "hash"}
 	}
 	events, err := cmd.decide(family.state, t.now())
 	var refusal *meeting.Refusal
 	if errors.As(err, &refusal) {
-		r.Code, r.RefusalSubject = string(refusal.Code), refusal.What
+		r.Code = string(refusal.Code)
+		r.RefusalSubject = refusal.What
 	} else if err != nil {
 		return r, err
 	}

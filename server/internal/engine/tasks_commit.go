@@ -25,7 +25,8 @@ func (c *taskChanges) add(name, command string, e task.Event, after task.Task, l
 			return err
 		}
 		change = &streamChange[task.List]{storedStream: stream, after: stream.state}
-		c.byStream[name], c.changes = change, append(c.changes, change)
+		c.byStream[name] = change
+		c.changes = append(c.changes, change)
 	}
 	e = change.after.EventOrFullTaskToSend(e, after)
 	body, err := task.EncodeBody(e.Body)
@@ -39,7 +40,8 @@ func (c *taskChanges) add(name, command string, e task.Event, after task.Task, l
 
 // planChanges computes the log entries for the top-level task's stream and for the stream of each person involved.
 func (t *Tasks) planChanges(ctx context.Context, family *taskStream, command string, events []task.Event) (taskChanges, error) {
-	plan, list := taskChanges{batch: LogWriteBatch{Owner: tasksLogOwner}, byStream: map[string]*streamChange[task.List]{}}, family.state
+	plan := taskChanges{batch: LogWriteBatch{Owner: tasksLogOwner}, byStream: map[string]*streamChange[task.List]{}}
+	list := family.state
 	loadFamily := func(string) (*taskStream, error) { return family, nil }
 	loadStream := func(name string) (*taskStream, error) { return t.store.load(ctx, name) }
 	rowIndex := map[string]int{}
@@ -71,7 +73,8 @@ func (t *Tasks) planChanges(ctx context.Context, family *taskStream, command str
 
 // taskRowOf returns the row that represents a task in the task index. The row omits the task's progress history.
 func taskRowOf(t task.Task) (TaskRow, error) {
-	t.Steps, t.Result = nil, task.HistoryStep{ID: t.Result.ID, Kind: t.Result.Kind, By: t.Result.By, At: t.ReportedDoneAt()}
+	t.Result = task.HistoryStep{ID: t.Result.ID, Kind: t.Result.Kind, By: t.Result.By, At: t.ReportedDoneAt()}
+	t.Steps = nil
 	row := TaskRow{
 		TaskID: string(t.ID), RootTaskID: string(t.Root), AssignerID: string(t.Assigner.Person), MeetingID: t.Source.Meeting, DueDate: t.Due, Finished: t.IsFinished(), ChangedAt: t.UpdatedAt,
 	}

@@ -162,7 +162,8 @@ func (reg *Registry) fillTaskFileMetadata(ctx context.Context, person roster.Per
 		if err != nil {
 			return files, err
 		}
-		files[i].Pages, files[i].Bytes = f.PageCount, f.SizeBytes
+		files[i].Pages = f.PageCount
+		files[i].Bytes = f.SizeBytes
 	}
 	return files, nil
 }
@@ -192,7 +193,8 @@ func (t *Tasks) runInBackground(f func()) {
 }
 
 func (t *Tasks) markPersonRemoved(c task.RemovePerson) error {
-	ctx, cmd := context.Background(), resolvedTaskCommand{actor: task.Actor{IsServer: true}, commandAsReceived: c, commandWithServerData: c}
+	ctx := context.Background()
+	cmd := resolvedTaskCommand{actor: task.Actor{IsServer: true}, commandAsReceived: c, commandWithServerData: c}
 	return t.store.exclusively(ctx, func() error {
 		_, err := t.execute(ctx, CommandKey{}, cmd)
 		return err
@@ -208,7 +210,8 @@ func (t *Tasks) reconcileRemovedPeople() {
 			slog.Warn("cannot list open tasks", "err", err)
 			return
 		}
-		people, removed := t.registry.rosterActor.State().People, map[roster.PersonID]bool{}
+		people := t.registry.rosterActor.State().People
+		removed := map[roster.PersonID]bool{}
 		for _, row := range rows {
 			for _, id := range row.People {
 				if _, ok := people[roster.PersonID(id)]; !ok && hasActiveRoleInTask(row, roster.PersonID(id)) {

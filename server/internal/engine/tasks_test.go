@@ -56,7 +56,9 @@ func (fx *fixture) tasksOf(person string) task.List {
 func TestTaskReachesAssignee(t *testing.T) { // [Z1] [Z3]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		member, head, guest := fx.newSubscriberTo("member", "tasks/member"), fx.newSubscriberTo("head", "tasks/head"), fx.newSubscriberTo("guest", "tasks/guest", "tasks/member")
+		member := fx.newSubscriberTo("member", "tasks/member")
+		head := fx.newSubscriberTo("head", "tasks/head")
+		guest := fx.newSubscriberTo("guest", "tasks/guest", "tasks/member")
 		expectMessages(t, "empty task list", member.takeMessages(t), "stream tasks/member")
 		expectMessages(t, "another person's task stream", guest.takeMessages(t), "stream tasks/guest", "stream tasks/member not_found")
 		head.takeMessages(t)
@@ -124,8 +126,12 @@ func TestServerOverwritesUntrustedTaskFields(t *testing.T) { // [C7] [Z2]
 		file := func(c string) task.Command {
 			return task.Report{Ref: firstTaskRef, Message: task.Message{Step: "s1", Files: []task.File{{Hash: fakeHash(c), Name: "a.pdf", Pages: 77}}}}
 		}
-		hidden, own, nobody, projector := assignTaskCommand("member"), assignTaskCommand("member"), assignTaskCommand("nobody"), assignTaskCommand("wall")
-		hidden.Source.Item, own.Assigner = "i2", task.Party{}
+		hidden := assignTaskCommand("member")
+		own := assignTaskCommand("member")
+		nobody := assignTaskCommand("nobody")
+		projector := assignTaskCommand("wall")
+		hidden.Source.Item = "i2"
+		own.Assigner = task.Party{}
 		for name, c := range map[string]struct {
 			who  string
 			cmd  task.Command
@@ -151,7 +157,8 @@ func TestServerOverwritesUntrustedTaskFields(t *testing.T) { // [C7] [Z2]
 		}
 		fx.files[fakeHash("e")] = engine.FileInfo{PageCount: 3, SizeBytes: 30}
 		fx.mustDoTasks("member", file("e"))
-		if got, _ := fx.tasksOf("head").Task("t1"); got.Steps[1].Files[0] != (task.File{Hash: fakeHash("e"), Name: "a.pdf", Pages: 3, Bytes: 30}) {
+		got, _ := fx.tasksOf("head").Task("t1")
+		if got.Steps[1].Files[0] != (task.File{Hash: fakeHash("e"), Name: "a.pdf", Pages: 3, Bytes: 30}) {
 			t.Errorf("the file is %+v", got.Steps[1].Files)
 		}
 	})

@@ -78,9 +78,11 @@ func (reg *Registry) FindMeetings(viewer string, filter MeetingFilter) []protoco
 // after the meeting.
 func (s cachedMeetingSummary) withUnits(viewer string, structure org.State) protocol.UnitMeeting {
 	m := protocol.UnitMeeting{Invitations: maps.Clone(s.body.UnitInvitations), AttendingUnits: slices.Collect(maps.Keys(s.body.UnitInvitations))}
-	if m.MeetingSummary, m.Visible = s.body.summaryForPerson(viewer, s.StoredMeetingSummary); !m.Visible {
+	m.MeetingSummary, m.Visible = s.body.summaryForPerson(viewer, s.StoredMeetingSummary)
+	if !m.Visible {
 		m.MeetingSummary = s.body.MeetingSummary
-		m.Changed, m.TakenOver = s.ChangedAt, protocol.TakenOver{}
+		m.Changed = s.ChangedAt
+		m.TakenOver = protocol.TakenOver{}
 	}
 	day := meeting.Description{Starts: m.Starts}.Day(s.ChangedAt)
 	for person := range s.body.RolesByPerson {
@@ -90,7 +92,8 @@ func (s cachedMeetingSummary) withUnits(viewer string, structure org.State) prot
 		m.PreparingUnits = append(m.PreparingUnits, structure.UnitsOf(person, day)...)
 	}
 	m.PreparingUnits = append(m.PreparingUnits, s.body.Preparers.Units...)
-	m.AttendingUnits, m.PreparingUnits = sortedSet(m.AttendingUnits), sortedSet(m.PreparingUnits)
+	m.AttendingUnits = sortedSet(m.AttendingUnits)
+	m.PreparingUnits = sortedSet(m.PreparingUnits)
 	return m
 }
 
@@ -148,13 +151,15 @@ func (reg *Registry) UnansweredUnitInvitations(person string) int {
 // HasMeetingRights reports whether a person may do or read more than a guest whom a unit has named: they take part in
 // a meeting or consultation in another way, or are in the audience of a restricted item or library folder.
 func (reg *Registry) HasMeetingRights(ctx context.Context, person roster.PersonID) (bool, error) {
-	ids, hasRights := []string{meeting.SharedShelfID}, false
+	ids := []string{meeting.SharedShelfID}
+	hasRights := false
 	reg.mu.Lock()
 	for id, s := range reg.summaryByMeeting {
 		roles, takesPart := s.body.RolesByPerson[string(person)]
 		if takesPart && !s.body.isShelf() && (!s.body.IsUnitDraft || slices.Contains(roles, string(meeting.Secretary))) {
 			named := slices.Concat(slices.Collect(maps.Values(s.body.UnitInvitations))...)
-			ids, hasRights = append(ids, id), hasRights || !slices.Contains(named, person)
+			ids = append(ids, id)
+			hasRights = hasRights || !slices.Contains(named, person)
 		}
 	}
 	reg.mu.Unlock()
@@ -177,7 +182,8 @@ func (reg *Registry) NewOrgChange(change org.Change) roster.ChangeOrg {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for _, s := range reg.summaryByMeeting {
-		c.UsedUnits[s.body.HostUnit], c.UsedBodies[s.body.Body] = true, true
+		c.UsedUnits[s.body.HostUnit] = true
+		c.UsedBodies[s.body.Body] = true
 		for _, unit := range slices.AppendSeq(slices.Clone(s.body.Preparers.Units), maps.Keys(s.body.UnitInvitations)) {
 			c.UsedUnits[unit] = true
 		}
@@ -195,7 +201,8 @@ func (reg *Registry) followOffice(ctx context.Context, by roster.PersonID) {
 	now := reg.Now()
 	reg.mu.Lock()
 	for id, s := range reg.summaryByMeeting {
-		phase, isPast := meeting.Phase(s.body.Phase), meeting.Description{Starts: s.body.Starts}.Day(now) < org.DateOf(now)
+		phase := meeting.Phase(s.body.Phase)
+		isPast := meeting.Description{Starts: s.body.Starts}.Day(now) < org.DateOf(now)
 		if (phase == meeting.Draft || phase == meeting.Published && !isPast) && s.body.Discarded == "" && !meeting.Purpose(s.body.Purpose).IsShelf() {
 			ids = append(ids, id)
 		}

@@ -27,7 +27,8 @@ func TestShownPositionChangesOnTheDayOfATransfer(t *testing.T) { // [U2]
 				if isServerOff {
 					fx.registry.Close()
 				}
-				if time.Sleep(day); isServerOff {
+				time.Sleep(day)
+				if isServerOff {
 					fx.open()
 				}
 				synctest.Wait()

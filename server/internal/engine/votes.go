@@ -82,8 +82,11 @@ type voteScheduler struct {
 func (t *voteScheduler) init() {
 	t.timer = time.NewTimer(time.Hour)
 	t.timer.Stop()
-	t.needsCheck, t.nextCheckAt = true, time.Unix(0, 0)
-	t.hasBallotBoxCallByVote, t.votesWithDestroyedBallots, t.ballotWaitStartByVote = map[string]bool{}, map[string]bool{}, map[string]time.Time{}
+	t.needsCheck = true
+	t.nextCheckAt = time.Unix(0, 0)
+	t.hasBallotBoxCallByVote = map[string]bool{}
+	t.votesWithDestroyedBallots = map[string]bool{}
+	t.ballotWaitStartByVote = map[string]time.Time{}
 	t.ctx, t.cancel = context.WithCancel(context.Background())
 }
 
@@ -116,7 +119,8 @@ func (a *MeetingActor) checkVotes() {
 	now := a.eventTime()
 	next := time.Duration(-1)
 	checkWithin := func(d time.Duration) {
-		if d = min(max(d, time.Millisecond), maxVoteDeadlineTimer); next < 0 || d < next {
+		d = min(max(d, time.Millisecond), maxVoteDeadlineTimer)
+		if next < 0 || d < next {
 			next = d
 		}
 	}
@@ -330,7 +334,8 @@ func (reg *Registry) Vote(ctx context.Context, person, id, item, vote string) (s
 		view, found = voteViewFor(actor.state, meeting.PersonID(person), meeting.ItemID(item), meeting.VoteID(vote))
 		if view.CanManage {
 			connected := actor.connectedPeople(protocol.ItemStream(id, item))
-			view.ConnectedPeople, view.LoadingPeople = slices.Sorted(maps.Keys(connected)), reg.loadingParticipants(actor.state, connected)
+			view.ConnectedPeople = slices.Sorted(maps.Keys(connected))
+			view.LoadingPeople = reg.loadingParticipants(actor.state, connected)
 		}
 	})
 	if err != nil {
@@ -356,7 +361,8 @@ func voteViewFor(s meeting.State, person meeting.PersonID, item meeting.ItemID, 
 		out.Voting = s.Sealed[item].Votes[vote].Preview(out.Voting)
 	}
 	if v := out.Voting; v.WasAnnounced() || v.HasResult() && mayPreview {
-		out.Result, out.Digest = &v.Result, v.Digest
+		out.Result = &v.Result
+		out.Digest = v.Digest
 	}
 	return out, true
 }

@@ -56,7 +56,9 @@ func (b *fakeBallotBox) Seal(ctx context.Context, _ string) ([]poll.ListedBallot
 
 func (b *fakeBallotBox) Count(context.Context, string) (int, error) {
 	b.mu.Lock()
-	n, meanwhile, broken := len(b.ballots), b.onCount, b.isFailing
+	n := len(b.ballots)
+	meanwhile := b.onCount
+	broken := b.isFailing
 	b.mu.Unlock()
 	if broken {
 		return 0, errBallotBoxFailure
@@ -208,7 +210,10 @@ func TestVoteWaitsForDisconnectedVoters(t *testing.T) {
 		fx.newSubscriberTo("head", "item/m1/i1")
 		deputy := fx.newSubscriberTo("deputy", "item/m1/i1")
 		fx.newSubscriberTo("member", "item/m1/i1")
-		fx.openVote(poll.NamesShownLive, func(plan *meeting.VotePlan) { plan.Seconds, plan.WaitForOffline = 60, true })
+		fx.openVote(poll.NamesShownLive, func(plan *meeting.VotePlan) {
+			plan.Seconds = 60
+			plan.WaitForOffline = true
+		})
 		fx.castBallot("head", 0)
 		fx.registry.UnsubscribeAll(deputy)
 		time.Sleep(time.Hour)
@@ -435,7 +440,8 @@ func TestSealedStreamRejectsSubscription(t *testing.T) {
 				t.Errorf("%s %s %s", m.Type, m.Stream, m.Snapshot)
 			}
 		}
-		if res := fx.submitAndWait("deputy", "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}); len(res.Positions) != 1 || strings.HasPrefix(res.Positions[0].Stream, "sealed") {
+		res := fx.submitAndWait("deputy", "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
+		if len(res.Positions) != 1 || strings.HasPrefix(res.Positions[0].Stream, "sealed") {
 			t.Errorf("Positions = %v, want one stream that is not sealed", res.Positions)
 		}
 	})

@@ -113,7 +113,9 @@ func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, da
 }
 
 func (e *dossierEntry) indexRow(zone *time.Location) []string {
-	number, date, subject := e.Number, "", e.Subject
+	number := e.Number
+	date := ""
+	subject := e.Subject
 	if e.Symbol != "" {
 		number = cmp.Or(e.fullNumber, number+"/"+e.Symbol)
 		subject = strings.Replace(subject, " số "+number+":", ":", 1) // the number has its own column
@@ -152,14 +154,19 @@ func (j *Job) issuedDocuments(s meeting.State, office org.State) (out []dossierE
 			Subject: s.OfficialTitle(v) + ": " + indexSubject(s, v),
 			Pages:   v.LatestFile().Pages, Scanned: v.Scan.Hash != "", Restricted: v.Ref.Item != ""}}
 		if v.Number.Serial > 0 {
-			e.Number, e.Symbol, e.Date = v.Number.Text(""), v.Issuing.Symbol, v.Number.Day()
+			e.Number = v.Number.Text("")
+			e.Symbol = v.Issuing.Symbol
+			e.Date = v.Number.Day()
 		}
 		if v.State == official.Replaced {
 			e.Remark = "đã được thay thế"
 		}
 		out = append(out, e)
 		if e.Scanned {
-			e.hash, e.Pages, e.Scanned, e.Remark = v.SearchableFile().Hash, v.SearchableFile().Pages, false, "bản điện tử đã duyệt của bản quét ở trên"
+			e.hash = v.SearchableFile().Hash
+			e.Pages = v.SearchableFile().Pages
+			e.Scanned = false
+			e.Remark = "bản điện tử đã duyệt của bản quét ở trên"
 			out = append(out, e)
 		}
 	}
@@ -171,7 +178,8 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data generator.M
 	if !j.includesItem(s, id) {
 		return nil, nil
 	}
-	restricted, remark := s.Items[id].Restricted, "nội dung "+s.ItemNumber(id)
+	restricted := s.Items[id].Restricted
+	remark := "nội dung " + s.ItemNumber(id)
 	for _, d := range s.Contents[id].Documents {
 		for _, v := range d.Versions {
 			detail, isArchived := versionRemark(s.Contents[id], d, v)

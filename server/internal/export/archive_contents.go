@@ -25,7 +25,8 @@ func (j *Job) ArchiveContents(ctx context.Context) (out protocol.ArchiveContents
 		return out, err
 	}
 	j.Warn = func(code, what string) {
-		if w := (protocol.ExportWarning{Code: code, What: what}); len(out.Warnings) < protocol.MaxDossierDocuments && !slices.Contains(out.Warnings, w) {
+		w := (protocol.ExportWarning{Code: code, What: what})
+		if len(out.Warnings) < protocol.MaxDossierDocuments && !slices.Contains(out.Warnings, w) {
 			out.Warnings = append(out.Warnings, w)
 		}
 	}

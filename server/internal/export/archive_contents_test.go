@@ -13,7 +13,8 @@ func TestBlankPageOfATypedDocumentIsNoScan(t *testing.T) { // [X5]
 	if needsSearchableCopy(p, 4) || !needsSearchableCopy(p, 1) {
 		t.Error("without recognition, only a file that mostly lacks words needs a copy")
 	}
-	if p.IsRunning = true; !needsSearchableCopy(p, 4) {
+	p.IsRunning = true
+	if !needsSearchableCopy(p, 4) {
 		t.Error("an annex that is still being recognised gets no warning")
 	}
 }

@@ -100,7 +100,8 @@ func (a *archiveWriter) extend(ctx context.Context, e *dossierEntry) error {
 	case result.TimestampErr != nil:
 		a.Warn(protocol.WarningNoTimestamp, e.Subject)
 	}
-	if e.hash = file.Hash; result.LacksValidationData {
+	e.hash = file.Hash
+	if result.LacksValidationData {
 		a.Warn(protocol.WarningNoValidationData, e.Subject)
 	}
 	return nil

@@ -41,7 +41,8 @@ func (j *Job) writeData(ctx context.Context, w io.Writer) error {
 	room := j.Registry.Roster().State()
 	d := &dataWriter{Job: j, out: bundle.NewWriter(w, bundle.Manifest{Program: j.Program, Room: room.Name, ExportedBy: string(j.Person.ID), ExportedAt: j.Now})}
 	d.withOriginals = j.Registry.MayPrepareMeetings(string(j.Person.ID))
-	if d.reader = j.Person.ID; j.Kind == protocol.ExportOffice {
+	d.reader = j.Person.ID
+	if j.Kind == protocol.ExportOffice {
 		d.reader = engine.OfficeReader
 	}
 	ids := []string{j.Meeting}
@@ -89,7 +90,8 @@ func (d *dataWriter) addMeeting(ctx context.Context, id string) error {
 	if err != nil || !ok { // the person may have been removed from it meanwhile
 		return err
 	}
-	s, day := h.State, ""
+	s := h.State
+	day := ""
 	if !s.Starts.IsZero() {
 		day = s.Starts.In(d.Now.Location()).Format("2006-01-02_")
 	}
@@ -147,7 +149,8 @@ func (d *dataWriter) addBallots(ctx context.Context, folder, id string, s meetin
 			if !s.MaySeeItem(d.reader, item) || !v.WasAnnounced() || v.Digest == "" {
 				continue
 			}
-			if err := d.addBallotList(ctx, bundle.BallotListPath(folder, item, v.ID), engine.VoteNameInBallotBox(id, item, v.ID), v); err != nil {
+			err := d.addBallotList(ctx, bundle.BallotListPath(folder, item, v.ID), engine.VoteNameInBallotBox(id, item, v.ID), v)
+			if err != nil {
 				return err
 			}
 		}
@@ -156,7 +159,8 @@ func (d *dataWriter) addBallots(ctx context.Context, folder, id string, s meetin
 }
 
 func (d *dataWriter) addBallotList(ctx context.Context, file, name string, v meeting.Voting) error {
-	ballots, err := []ballotbox.Ballot(nil), ballotbox.ErrNoVote
+	ballots := []ballotbox.Ballot(nil)
+	err := ballotbox.ErrNoVote
 	if d.Ballots != nil {
 		ballots, err = d.Ballots.Ballots(ctx, name)
 	}
@@ -291,7 +295,8 @@ func (d *dataWriter) addTasks(ctx context.Context) error {
 	var files []storedFile
 	for _, t := range own {
 		if at := slices.IndexFunc(all, func(listed task.Task) bool { return listed.ID == t.ID }); at >= 0 {
-			all[at], files = t, append(files, taskFiles(t)...)
+			all[at] = t
+			files = append(files, taskFiles(t)...)
 		}
 	}
 	if err := d.out.AddJSON(folder+"/tasks.json", all); err != nil {

@@ -173,7 +173,8 @@ func isFaultOfFile(err error) bool {
 // only once a day.
 func (j *Job) copyVerified(f *document.File) func(io.Writer) error {
 	return func(w io.Writer) error {
-		sum, hash := sha256.New(), f.ETag[1:len(f.ETag)-1]
+		sum := sha256.New()
+		hash := f.ETag[1 : len(f.ETag)-1]
 		if _, err := io.Copy(io.MultiWriter(w, sum), f); err != nil || hex.EncodeToString(sum.Sum(nil)) == hash {
 			return err
 		}

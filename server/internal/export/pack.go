@@ -38,7 +38,8 @@ func (j *Job) writePack(ctx context.Context, w io.Writer, s meeting.State, data 
 	defer func() { _ = os.RemoveAll(folder) }() // the next start removes leftovers
 	p := &packWriter{Job: j, joined: pdfjoin.NewWriter(w), folder: folder}
 	for n, id := range s.Agenda {
-		if err := p.addItem(ctx, s, id, func(share float64) error { return j.Progress((float64(n) + share) / float64(len(s.Agenda))) }); err != nil {
+		err := p.addItem(ctx, s, id, func(share float64) error { return j.Progress((float64(n) + share) / float64(len(s.Agenda))) })
+		if err != nil {
 			return err
 		}
 	}
@@ -52,12 +53,14 @@ func (j *Job) writePack(ctx context.Context, w io.Writer, s meeting.State, data 
 
 // addEntry adds a line to the agenda and, if it has a first page, a bookmark.
 func (p *packWriter) addEntry(e generator.PackEntry, firstPage int) {
-	p.entries, p.targets = append(p.entries, e), append(p.targets, firstPage)
+	p.entries = append(p.entries, e)
+	p.targets = append(p.targets, firstPage)
 	p.bookmarks = append(p.bookmarks, pdfjoin.Bookmark{Title: e.Title, Level: e.Level, Page: firstPage})
 }
 
 func (p *packWriter) addItem(ctx context.Context, s meeting.State, id meeting.ItemID, progress func(float64) error) error {
-	item, number := s.Items[id], s.ItemNumber(id)
+	item := s.Items[id]
+	number := s.ItemNumber(id)
 	entry := generator.PackEntry{Title: number + ". " + s.ItemDetails(id).Title, IsItem: true}
 	if item.Parent != "" {
 		entry.Level = 1
@@ -65,7 +68,8 @@ func (p *packWriter) addItem(ctx context.Context, s meeting.State, id meeting.It
 	documents := s.Contents[id].Documents
 	switch included := p.includesItem(s, id); {
 	case item.Restricted && !included:
-		entry.Title, documents = number+". Nội dung hạn chế", nil
+		entry.Title = number + ". Nội dung hạn chế"
+		documents = nil
 	case !included:
 		documents = nil
 	case item.State == meeting.Withdrawn, item.State == meeting.Postponed:
@@ -77,7 +81,9 @@ func (p *packWriter) addItem(ctx context.Context, s meeting.State, id meeting.It
 	case item.Restricted:
 		entry.Note = "hạn chế"
 	}
-	at, bookmark, firstSection := len(p.entries), len(p.bookmarks), len(p.sections)
+	at := len(p.entries)
+	bookmark := len(p.bookmarks)
+	firstSection := len(p.sections)
 	p.addEntry(entry, 0)
 	for n, d := range documents {
 		if err := progress(float64(n) / float64(len(documents))); err != nil {
@@ -88,7 +94,8 @@ func (p *packWriter) addItem(ctx context.Context, s meeting.State, id meeting.It
 		}
 	}
 	if len(p.sections) > firstSection {
-		p.targets[at], p.bookmarks[bookmark].Page = p.sections[firstSection].FirstPage, p.sections[firstSection].FirstPage
+		p.targets[at] = p.sections[firstSection].FirstPage
+		p.bookmarks[bookmark].Page = p.sections[firstSection].FirstPage
 	}
 	return nil
 }
@@ -109,7 +116,8 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, c
 		entry.Note = "đã thông qua, " + entry.Note
 	}
 	if version.Number > 1 || isAdopted {
-		entry.Note, footer = fmt.Sprintf("bản %d, %s", version.Number, entry.Note), fmt.Sprintf("%s (bản %d)", footer, version.Number)
+		entry.Note = fmt.Sprintf("bản %d, %s", version.Number, entry.Note)
+		footer = fmt.Sprintf("%s (bản %d)", footer, version.Number)
 	}
 	if item.Restricted {
 		footer = "HẠN CHẾ · " + footer
@@ -199,7 +207,8 @@ func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, titl
 		strokes, err := p.Strokes(ctx, item, hash)
 		if err == nil && len(strokes) > 0 {
 			if err = p.Worker.Annotate(ctx, file, annotated, strokes); err == nil {
-				file, written = annotated, strokes
+				file = annotated
+				written = strokes
 			}
 		}
 		if isFaultOfFile(err) {

@@ -95,7 +95,9 @@ func Open(ctx context.Context, source Source, store Store, log *slog.Logger) (*C
 	elapsed := source.Monotonic()
 	system := source.System().Round(0)
 	start, doubt := saved.startTime(system)
-	c.origin, c.systemOrigin, c.steadyOrigin = start.Add(-elapsed), system.Add(-elapsed), start.Add(-elapsed)
+	c.origin = start.Add(-elapsed)
+	c.systemOrigin = system.Add(-elapsed)
+	c.steadyOrigin = start.Add(-elapsed)
 	if doubt != "" {
 		c.beginDoubt(doubt, saved.LastGood.Add(-elapsed))
 	}
@@ -139,7 +141,8 @@ func (c *Clock) Read() Reading {
 	r := Reading{Time: c.origin.Add(elapsed)}
 	if c.doubt != "" {
 		open := c.periods[len(c.periods)-1]
-		r.Period, r.Since = open.ID, open.From
+		r.Period = open.ID
+		r.Since = open.From
 	}
 	return r
 }
@@ -211,7 +214,8 @@ func (c *Clock) Set(t time.Time) (by time.Duration, err error) {
 	if agree(target, c.systemOrigin) && !c.isSimulated { // a lasting difference of minutes would break TOTP
 		target = c.systemOrigin
 	}
-	if by = roundStep(target.Sub(c.origin)); by != 0 && c.doubt == "" && c.holdCount > 0 {
+	by = roundStep(target.Sub(c.origin))
+	if by != 0 && c.doubt == "" && c.holdCount > 0 {
 		c.mu.Unlock()
 		return 0, ErrCountdownRunning
 	}

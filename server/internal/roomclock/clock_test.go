@@ -135,7 +135,8 @@ func TestFirstSupporterCanBeOverruled(t *testing.T) { // [E14]
 	for _, isTimeServer := range []bool{false, true} {
 		withHost(t, func(h *host) {
 			h.isSynced.Store(isTimeServer)
-			if h.restart(14*time.Hour, 7*time.Hour); !isTimeServer {
+			h.restart(14*time.Hour, 7*time.Hour)
+			if !isTimeServer {
 				h.connect(1, 7*time.Hour)
 			}
 			h.want("", 7*time.Hour)

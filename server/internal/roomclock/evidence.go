@@ -179,7 +179,8 @@ func largestGroup(originByPerson map[string]time.Time) (median time.Time, size i
 			first++
 		}
 		if n := last - first + 1; n > size {
-			median, size = all[first+n/2], n
+			median = all[first+n/2]
+			size = n
 		}
 	}
 	return median, size
@@ -188,7 +189,8 @@ func largestGroup(originByPerson map[string]time.Time) (median time.Time, size i
 // beginDoubt opens a period of doubt. lowerOrigin is that of the earliest possible true time.
 func (c *Clock) beginDoubt(why protocol.ClockProblem, lowerOrigin time.Time) {
 	now := c.origin.Add(c.source.Monotonic()).UTC().Truncate(time.Millisecond)
-	c.doubt, c.lowerOrigin = why, lowerOrigin
+	c.doubt = why
+	c.lowerOrigin = lowerOrigin
 	c.periods = append(c.periods[max(len(c.periods)+1-maxPeriods, 0):], period{
 		ID: rand.Text()[:12], From: now, To: now, MinCorrection: lowerOrigin.Sub(c.origin), WasBehind: why == protocol.ClockBehind,
 	})
@@ -199,7 +201,8 @@ func (c *Clock) updateOpenPeriod() {
 	p := &c.periods[len(c.periods)-1]
 	p.To = c.origin.Add(c.source.Monotonic()).UTC()
 	if origin, size := c.largestGroup(); size > 0 {
-		p.DeviceCorrection, p.DeviceCount = roundStep(origin.Sub(c.origin)), size
+		p.DeviceCorrection = roundStep(origin.Sub(c.origin))
+		p.DeviceCount = size
 	}
 }
 
@@ -213,9 +216,13 @@ func (c *Clock) trust(origin time.Time, isAutomatic bool) {
 		c.pending.Shifts = append(c.pending.Shifts, Shift{To: c.origin.Add(c.source.Monotonic()), By: by})
 	}
 	if by != 0 {
-		c.pending.Step, c.pending.IsAutomatic, c.pending.DevicesMustReconnect = c.pending.Step+by, isAutomatic, true
+		c.pending.Step = c.pending.Step + by
+		c.pending.IsAutomatic = isAutomatic
+		c.pending.DevicesMustReconnect = true
 	}
-	c.origin, c.doubt, c.verifiedAt = c.origin.Add(by), "", c.source.Monotonic()+probation
+	c.origin = c.origin.Add(by)
+	c.doubt = ""
+	c.verifiedAt = c.source.Monotonic() + probation
 	if !c.isSimulated {
 		c.unappliedStep += max(by, 0)
 	}
@@ -229,12 +236,15 @@ func (c *Clock) resolvePeriods(by time.Duration) {
 		p := &c.periods[i]
 		shift := Shift{From: p.From, To: p.To, By: by}
 		if next.ID != "" {
-			if shift.By = p.estimateCorrection(next); !p.EndedByJump {
+			shift.By = p.estimateCorrection(next)
+			if !p.EndedByJump {
 				shift.To = p.To.Add(saveInterval) // the server may have been killed after the last save
 			}
 		}
-		p.IsResolved, p.Correction = true, shift.By
-		if next = *p; shift.By > 0 {
+		p.IsResolved = true
+		p.Correction = shift.By
+		next = *p
+		if shift.By > 0 {
 			c.pending.Shifts = append(c.pending.Shifts, shift)
 		} else if shift.By < 0 {
 			back = slices.Insert(back, 0, shift)

@@ -97,8 +97,11 @@ func (c *Clock) OnChange(f func(Change)) {
 }
 
 func (c *Clock) start(store Store, log *slog.Logger) {
-	quit, done := make(chan struct{}), make(chan struct{})
-	c.store, c.log, c.wakeUp = store, log, make(chan struct{}, 1)
+	quit := make(chan struct{})
+	done := make(chan struct{})
+	c.store = store
+	c.log = log
+	c.wakeUp = make(chan struct{}, 1)
 	c.stop = sync.OnceFunc(func() { close(quit); <-done })
 	c.published = c.problem()
 	c.warn(c.published)
@@ -144,7 +147,9 @@ func (c *Clock) publish() {
 	c.publishMu.Lock()
 	defer c.publishMu.Unlock()
 	c.mu.Lock()
-	change, problem, step := c.pending, c.problem(), c.unappliedStep
+	change := c.pending
+	problem := c.problem()
+	step := c.unappliedStep
 	if len(c.listeners) > 0 {
 		c.pending = Change{}
 	}

@@ -128,7 +128,8 @@ func (f *figures) addSittings(sittings []record.Sitting, hasIssuedMinutes bool) 
 	isTimed := true
 	for _, s := range sittings {
 		d := s.Ended.Sub(s.Started) - s.Breaks
-		length, isTimed = length+d, isTimed && d >= minSittingLength && d <= maxSittingLength
+		length = length + d
+		isTimed = isTimed && d >= minSittingLength && d <= maxSittingLength
 		f.Totals.Attended += s.MembersAttending
 		// The minutes count an unmarked member as absent. Without a majority, the roll was probably not called at all.
 		isRollComplete := hasIssuedMinutes && 2*s.MembersAttending > s.MemberCount
@@ -149,9 +150,12 @@ func (f *figures) addSittings(sittings []record.Sitting, hasIssuedMinutes bool) 
 	if len(sittings) == 0 {
 		return attendees
 	}
-	f.Started, f.Totals.Meetings, f.Totals.Sittings = sittings[0].Started, 1, len(sittings)
+	f.Started = sittings[0].Started
+	f.Totals.Meetings = 1
+	f.Totals.Sittings = len(sittings)
 	if isTimed {
-		f.Totals.TimedMeetings, f.Totals.Minutes = 1, int(length.Round(time.Minute)/time.Minute)
+		f.Totals.TimedMeetings = 1
+		f.Totals.Minutes = int(length.Round(time.Minute) / time.Minute)
 	}
 	return attendees
 }

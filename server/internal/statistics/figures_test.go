@@ -14,7 +14,9 @@ func TestIssuedMinutesMakeAnUnmarkedMemberAbsent(t *testing.T) { // [H41]
 		sitting := record.Sitting{MemberCount: 4, MembersAttending: c.attending, Attendees: make([]record.Attendee, 4)}
 		for i := range sitting.Attendees {
 			a := &sitting.Attendees[i]
-			a.Member, a.Attended, a.Unrecorded = true, i < c.attending, i >= c.attending
+			a.Member = true
+			a.Attended = i < c.attending
+			a.Unrecorded = i >= c.attending
 		}
 		got := figuresOf(record.Meeting{HasIssuedMinutes: c.isIssued, Sittings: []record.Sitting{sitting}}).Totals
 		if got.Unrecorded != c.wantUnrecorded || got.Expected != 4-c.wantUnrecorded {

@@ -47,7 +47,8 @@ type countingLog struct {
 
 func (l *countingLog) Load(ctx context.Context, owner string, reducerVersion int) (engine.LoadResult, error) {
 	if reducerVersion < 0 {
-		if l.replays.Add(1); l.err.Load() != nil {
+		l.replays.Add(1)
+		if l.err.Load() != nil {
 			return engine.LoadResult{}, *l.err.Load()
 		}
 	}
@@ -141,7 +142,9 @@ func (r *room) doTask(who meeting.PersonID, c task.Command) {
 // "fee". Only the chair and the secretary may see the item "staff".
 func (r *room) publish(id string, description meeting.Description) *room {
 	r.t.Helper()
-	r.meeting, description.Title, description.Starts = id, id, time.Date(2027, 3, 10, 1, 0, 0, 0, time.UTC)
+	r.meeting = id
+	description.Title = id
+	description.Starts = time.Date(2027, 3, 10, 1, 0, 0, 0, time.UTC)
 	r.do(secretary, meeting.Create{Description: description},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: chair, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: an, Member: true}},

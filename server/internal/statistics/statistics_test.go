@@ -103,11 +103,13 @@ func TestLeaderGetsTheWholeOfficeWithoutRestrictedContent(t *testing.T) { // [H4
 	leader := roster.Person{ID: "leader", Kind: roster.KindPerson, Name: "L", Position: "Chánh Văn phòng"}
 	for _, roles := range [][]roster.Role{nil, roster.SetupRoles(), {roster.Leader}, nil} {
 		r.changeRoster(roster.SetPerson{Person: leader.WithRoles(roles...).WithExplicitRoles()})
-		got, isLeader := r.compute("leader", march), len(roles) == 1
+		got := r.compute("leader", march)
+		isLeader := len(roles) == 1
 		if got.WholeOffice != isLeader || (len(got.Meetings) == 2) != isLeader || (len(got.People) > 0) != isLeader {
 			t.Errorf("with the roles %v: %+v", roles, got)
 		}
-		if all := fmt.Sprint(got); got.Total.Speeches+got.Total.Pages > 0 || strings.Contains(all, "MARKER") || strings.Contains(all, "Nội vụ") {
+		all := fmt.Sprint(got)
+		if got.Total.Speeches+got.Total.Pages > 0 || strings.Contains(all, "MARKER") || strings.Contains(all, "Nội vụ") {
 			t.Errorf("restricted content in %s", all)
 		}
 	}
@@ -297,7 +299,8 @@ func TestFiguresAreRebuiltOnlyAfterAChange(t *testing.T) {
 	r.service = New(r.registry, r.kv, "1.0")
 	check("with damaged figures", 3, 1)
 
-	upgraded, broken := New(r.registry, r.kv, "1.1"), errors.New("unreadable")
+	upgraded := New(r.registry, r.kv, "1.1")
+	broken := errors.New("unreadable")
 	r.log.err.Store(&broken)
 	if _, err := upgraded.Compute(t.Context(), string(chair), march); !errors.Is(err, broken) {
 		t.Errorf("after an upgrade, an unreadable meeting gives the error %v", err)

@@ -122,7 +122,10 @@ func (s *sum) finish() protocol.Statistics {
 
 // add adds the figures of a later meeting, and takes the person's details from it.
 func (p *personFigures) add(later *personFigures) {
-	p.Person, p.Name, p.Position, p.Order = later.Person, later.Name, later.Position, later.Order
+	p.Person = later.Person
+	p.Name = later.Name
+	p.Position = later.Position
+	p.Order = later.Order
 	p.Sittings += later.Sittings
 	p.Attended += later.Attended
 	p.Late += later.Late

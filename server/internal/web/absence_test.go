@@ -72,7 +72,8 @@ func checkWhoSeesAbsenceReason(t *testing.T, r *servertest.Room, before protocol
 			"resume":   d.connect(allStreamPositions(person, before)...).readAllPendingBytes(),
 			"HTTP":     d.rawGet("/v1/meetings/m1"),
 		} {
-			if has := bytes.Contains(got, []byte(privateAbsenceReason)); has != allowed || !bytes.Contains(got, []byte(`"reply":"absent"`)) {
+			has := bytes.Contains(got, []byte(privateAbsenceReason))
+			if has != allowed || !bytes.Contains(got, []byte(`"reply":"absent"`)) {
 				t.Errorf("%s, %s: has the reason: %v, want %v, and the reply: %.300s", person, how, has, allowed, got)
 			}
 		}
@@ -93,7 +94,8 @@ func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}})
-	before, live := secretary.meetingPosition(), map[string]*testWebSocket{}
+	before := secretary.meetingPosition()
+	live := map[string]*testWebSocket{}
 	for person := range maySeeAbsenceReason {
 		live[person] = newSignedInDevice(t, r, person).connect(allStreamPositions(person, protocol.Position{})...)
 		live[person].readAllPendingBytes()

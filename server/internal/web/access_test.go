@@ -45,7 +45,8 @@ func TestDocumentAccess(t *testing.T) {
 	r := servertest.New(t)
 	secretary, hash, _ := prepareMeeting(t, r)
 	for _, who := range []string{"foreign", "former"} {
-		if err := r.Services().AddPerson(t.Context(), roster.Person{ID: roster.PersonID(who), Kind: roster.KindPerson, Name: "Lê Văn Sáu"}, servertest.PIN); err != nil {
+		err := r.Services().AddPerson(t.Context(), roster.Person{ID: roster.PersonID(who), Kind: roster.KindPerson, Name: "Lê Văn Sáu"}, servertest.PIN)
+		if err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -55,7 +56,8 @@ func TestDocumentAccess(t *testing.T) {
 	secretary.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Phiên khác"}})
 	secretary.runCommand("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: "foreign", Roles: []meeting.Role{meeting.Secretary}}})
 	secretary.runCommand("m2", meeting.AddItem{ID: "mine", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Của tôi"}})
-	ref, adminSocket := task.Ref{Task: "t-1"}, secretary.connect()
+	ref := task.Ref{Task: "t-1"}
+	adminSocket := secretary.connect()
 	adminSocket.taskCommand(servertest.Secretary, "k1", task.Assign{Ref: ref, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}})
 	file := task.Message{Step: "s1", Files: []task.File{{Hash: hash, Name: "bao-cao.pdf"}}}
 	if m := adminSocket.taskCommand(servertest.Secretary, "k2", task.Answer{Ref: ref, Message: file}); m.Type != protocol.TypeCommandDone {

@@ -155,7 +155,8 @@ func BenchmarkStalledClient(b *testing.B) {
 
 func TestSecretaryHasAnUploadQuota(t *testing.T) { // [H81]
 	secretary, _, _ := prepareMeeting(t, servertest.New(t))
-	r, response := httptest.NewRequestWithContext(t.Context(), "POST", secretary.room.URL+"/v1/documents?name=a.pdf", http.NoBody), httptest.NewRecorder()
+	r := httptest.NewRequestWithContext(t.Context(), "POST", secretary.room.URL+"/v1/documents?name=a.pdf", http.NoBody)
+	response := httptest.NewRecorder()
 	r.Header.Set("Authorization", "Bearer "+secretary.token)
 	r.ContentLength = 20_000_000_000 // too much only together with the meeting's files
 	secretary.room.Handler().ServeHTTP(response, r)
@@ -165,7 +166,8 @@ func TestSecretaryHasAnUploadQuota(t *testing.T) { // [H81]
 func TestImportsCountTowardsTheUploadQuota(t *testing.T) { // [H22d] [H81]
 	f := newStallFixture(t)
 	delegate := newSignedInDevice(t, f.chair.room, servertest.Delegate)
-	r, response := httptest.NewRequestWithContext(t.Context(), "POST", delegate.room.URL+f.documentPath+"/annotated", http.NoBody), httptest.NewRecorder()
+	r := httptest.NewRequestWithContext(t.Context(), "POST", delegate.room.URL+f.documentPath+"/annotated", http.NoBody)
+	response := httptest.NewRecorder()
 	r.Header.Set("Authorization", "Bearer "+delegate.token)
 	r.ContentLength = meeting.MaxPrivateShelfBytes + 1
 	delegate.room.Handler().ServeHTTP(response, r)
@@ -181,7 +183,8 @@ func TestDownloadThatTheClientBreaksOffHasNoErrorCode(t *testing.T) { // [X2]
 	cancel()
 	requests.Wait()
 	var status protocol.ExportStatus
-	if f.chair.callJSON("GET", path, nil, &status); status.State != protocol.ExportFailed || status.Code != "" {
+	f.chair.callJSON("GET", path, nil, &status)
+	if status.State != protocol.ExportFailed || status.Code != "" {
 		t.Errorf("got %+v", status)
 	}
 }
@@ -192,7 +195,8 @@ func TestSocketTicketsOfOnePersonDisplaceOnlyTheirOwn(t *testing.T) { // [M2]
 		d.callJSON("POST", "/v1/socket-ticket", nil, &out)
 		return out
 	}
-	secretarys, chairsFirst := issue(f.secretary), issue(f.chair)
+	secretarys := issue(f.secretary)
+	chairsFirst := issue(f.chair)
 	for range 50 {
 		issue(f.chair)
 	}
@@ -206,7 +210,8 @@ func TestSocketTicketsOfOnePersonDisplaceOnlyTheirOwn(t *testing.T) { // [M2]
 
 func TestUnitAdministratorCannotFillTheRoster(t *testing.T) { // [H82]
 	r := servertest.New(t)
-	actor, count := r.Services().Registry.Roster(), 0
+	actor := r.Services().Registry.Roster()
+	count := 0
 	addPerson := func(by roster.PersonID, positions int) error {
 		count++
 		c := roster.SetPerson{Person: roster.Person{ID: roster.PersonID(fmt.Sprint("p", count)), Name: fmt.Sprintf("Lê Văn %c%c", 'A'+count/26, 'a'+count%26)}}
@@ -224,7 +229,8 @@ func TestUnitAdministratorCannotFillTheRoster(t *testing.T) { // [H82]
 		t.Error("one person's positions have no limit")
 	}
 	for _, by := range []roster.PersonID{servertest.Guest, servertest.Secretary} {
-		accepted, err := -1, error(nil)
+		accepted := -1
+		err := error(nil)
 		for ; err == nil; accepted++ {
 			err = addPerson(by, org.MaxPositionsPerPerson)
 		}
@@ -233,7 +239,8 @@ func TestUnitAdministratorCannotFillTheRoster(t *testing.T) { // [H82]
 			t.Errorf("%s: %v after %d changes, at %d bytes", by, err, accepted, len(snapshot))
 		}
 	}
-	if err := actor.Do(t.Context(), roster.Actor{Person: servertest.Guest}, roster.ChangeOrg{Change: org.Change{RemovedPositions: first.Positions}}); err != nil {
+	err := actor.Do(t.Context(), roster.Actor{Person: servertest.Guest}, roster.ChangeOrg{Change: org.Change{RemovedPositions: first.Positions}})
+	if err != nil {
 		t.Errorf("a change that shrinks the roster: %v", err)
 	}
 }
@@ -241,11 +248,13 @@ func TestUnitAdministratorCannotFillTheRoster(t *testing.T) { // [H82]
 func TestMeetingStreamStaysWithinOneMessage(t *testing.T) { // [H82]
 	secretary, _, _ := prepareMeeting(t, servertest.New(t))
 	plan, _ := meeting.VoteTemplate(meeting.TemplateChoiceAmongProposals)
-	plan.Question, plan.Poll.Options = "Chọn phương án nào?", nil
+	plan.Question = "Chọn phương án nào?"
+	plan.Poll.Options = nil
 	for i := range poll.MaxOptions {
 		plan.Poll.Options = append(plan.Poll.Options, poll.Option{Key: fmt.Sprint("o", i), Label: fmt.Sprint(i, strings.Repeat("<", 290))})
 	}
-	results, count := make(chan engine.CommandResult, 1), 0
+	results := make(chan engine.CommandResult, 1)
+	count := 0
 	for code := ""; code == ""; code = (<-results).Code {
 		count++
 		id := fmt.Sprint("v", count)

@@ -51,7 +51,8 @@ func describeStrokes(all []annotate.Stroke) string {
 func TestExportAnnotated(t *testing.T) { // [W8]
 	r := servertest.New(t)
 	_, open, closed := prepareMeeting(t, r)
-	chair, delegate := newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
+	chair := newSignedInDevice(t, r, servertest.Chair)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	chair.runCommand(testMeetingID, meeting.OpenSitting{})
 	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Running})
 	chair.runCommand(testMeetingID, privateStrokeCommand(t, "open", "d1", "of-the-chair", 2))
@@ -67,18 +68,22 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 		!strings.Contains(header.Get("Content-Disposition"), "''B%C3%A1o%20c%C3%A1o%20%28b%E1%BA%A3n%20sao%20k%C3%A8m%20ghi%20ch%C3%BA%29.pdf") {
 		t.Errorf("%v", header)
 	}
-	if _, strokes = delegate.exportAnnotated("open", open, "private"); describeStrokes(strokes) != "mine by Lưu Thị Hoài Ngân" {
+	_, strokes = delegate.exportAnnotated("open", open, "private")
+	if describeStrokes(strokes) != "mine by Lưu Thị Hoài Ngân" {
 		t.Errorf("mine: %s", describeStrokes(strokes))
 	}
-	if _, strokes = chair.exportAnnotated("open", open, "private"); len(strokes) != 0 {
+	_, strokes = chair.exportAnnotated("open", open, "private")
+	if len(strokes) != 0 {
 		t.Errorf("the chair has the delegate's: %s", describeStrokes(strokes))
 	}
 
 	chair.runCommand(testMeetingID, meeting.HideLayer{Item: "open", Document: "d1", On: true})
-	if _, strokes = delegate.exportAnnotated("open", open, "shared"); len(strokes) != 0 {
+	_, strokes = delegate.exportAnnotated("open", open, "shared")
+	if len(strokes) != 0 {
 		t.Errorf("a hidden layer: %s", describeStrokes(strokes))
 	}
-	if _, strokes = chair.exportAnnotated("open", open, "shared"); len(strokes) != 1 {
+	_, strokes = chair.exportAnnotated("open", open, "shared")
+	if len(strokes) != 1 {
 		t.Errorf("the chair's copy: %s", describeStrokes(strokes))
 	}
 
@@ -121,7 +126,8 @@ func TestExportMovesStrokesToNewDocumentVersion(t *testing.T) { // [W8] [W10]
 	if got := where(second); got != "budget on 1 ; roads on 2 ; schools on 3 ; " {
 		t.Errorf("on the second: %s", got)
 	}
-	if got := where(third); got != "budget on 2 phiên bản 2; schools on 3 phiên bản 2; left-behind on 1 Còn 1 ghi chú trên bản 2, trang 2; " {
+	got := where(third)
+	if got != "budget on 2 phiên bản 2; schools on 3 phiên bản 2; left-behind on 1 Còn 1 ghi chú trên bản 2, trang 2; " {
 		t.Errorf("on the third: %s", got)
 	}
 	if got := where(open); got != "" {
@@ -150,14 +156,16 @@ func TestExportMovesStrokesToNewDocumentVersion(t *testing.T) { // [W8] [W10]
 func TestExportRechecksAccess(t *testing.T) {
 	r := servertest.New(t)
 	secretary, open, _ := prepareMeeting(t, r)
-	delegate, guest := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Guest)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	guest := newSignedInDevice(t, r, servertest.Guest)
 	path := "/v1/meetings/m1/items/open/documents/" + open + "/annotated?layer=private"
 	r.BeforeAnnotate = func() {
 		secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Guest}})
 	}
 	delegate.expectError("GET", path, nil, http.StatusNotFound, protocol.CodeNotFound)
 	r.BeforeAnnotate = func() {
-		if status := secretary.callJSON("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.ChangePINRequest{New: "904417"}, nil); status != http.StatusNoContent {
+		status := secretary.callJSON("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.ChangePINRequest{New: "904417"}, nil)
+		if status != http.StatusNoContent {
 			t.Errorf("the guest's PIN: %d", status)
 		}
 	}

@@ -39,7 +39,8 @@ func TestKeysAreRevocableLoggedAndBackedUp(t *testing.T) { // [I2] [I3] [I4]
 	admin := newSignedInDevice(t, r, servertest.Secretary)
 	old := newOtherSystem(admin, "a", protocol.ScopeMeetingsRead, protocol.ScopeMeetingsWrite)
 	issued := admin.manage("POST", "/v1/service-accounts/a/keys", nil)
-	s, oldID := withAPIKey(admin, issued.Secret), issued.Accounts[0].Keys[0].ID
+	s := withAPIKey(admin, issued.Secret)
+	oldID := issued.Accounts[0].Keys[0].ID
 	id := old.create("1", sampleNewMeeting()).created.ID
 	admin.manage("DELETE", "/v1/service-accounts/a/keys/"+oldID, nil)
 	s.expectError("GET", "/api/v1/tasks", nil, http.StatusForbidden, protocol.CodeAPIScopeMissing)
@@ -67,7 +68,8 @@ func TestKeysAreRevocableLoggedAndBackedUp(t *testing.T) { // [I2] [I3] [I4]
 
 	list := admin.manage("GET", "/v1/integrations", nil)
 	stored, _, err := r.Services().KV.Open(t.Context(), "api/account/a")
-	if secret := s.token[strings.LastIndexByte(s.token, '_')+1:]; err != nil || len(stored.Data) == 0 || bytes.Contains(stored.Data, []byte(secret)) || list.Secret != "" {
+	secret := s.token[strings.LastIndexByte(s.token, '_')+1:]
+	if err != nil || len(stored.Data) == 0 || bytes.Contains(stored.Data, []byte(secret)) || list.Secret != "" {
 		t.Errorf("the key is stored or sent again: %s, %v", stored.Data, err)
 	}
 	if list.Accounts[0].Keys[2].LastUsed.IsZero() {
@@ -93,11 +95,15 @@ func TestKeysWorkOnlyInTheHeaderAndOverTLS(t *testing.T) { // [I3]
 		{true, "POST /v1/service-accounts/a/keys", "Authorization", "Bearer " + admin.token, 403},
 	} {
 		method, path, _ := strings.Cut(c.route, " ")
-		req, w, handler := httptest.NewRequestWithContext(t.Context(), method, path, nil), httptest.NewRecorder(), r.Handler()
-		if req.Header.Set(c.header, c.text); c.plain {
+		req := httptest.NewRequestWithContext(t.Context(), method, path, nil)
+		w := httptest.NewRecorder()
+		handler := r.Handler()
+		req.Header.Set(c.header, c.text)
+		if c.plain {
 			handler = httpx.MarkPlainHTTP(handler)
 		}
-		if handler.ServeHTTP(w, req); w.Code != c.want {
+		handler.ServeHTTP(w, req)
+		if w.Code != c.want {
 			t.Errorf("%+v: status %d", c, w.Code)
 		}
 	}

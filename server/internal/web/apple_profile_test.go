@@ -22,7 +22,9 @@ import (
 // payload (the root certificate to install) get the prefix "root ".
 func parseAppleProfile(t *testing.T, profile []byte) map[string]string {
 	t.Helper()
-	out, key, within := map[string]string{}, "", ""
+	out := map[string]string{}
+	key := ""
+	within := ""
 	for d := xml.NewDecoder(bytes.NewReader(profile)); ; {
 		token, err := d.Token()
 		if errors.Is(err, io.EOF) {

@@ -26,7 +26,8 @@ func BenchmarkAuditOverhead(b *testing.B) {
 	r := servertest.New(b)
 	tokens, paths := preparePack(b, r, devices, documents, pages)
 	server, _ := r.Handler().(*web.Server)
-	audited, plain := newPackFetcher(b, server, tokens, paths), newPackFetcher(b, server.HandlerWithoutAudit(), tokens, paths)
+	audited := newPackFetcher(b, server, tokens, paths)
+	plain := newPackFetcher(b, server.HandlerWithoutAudit(), tokens, paths)
 	plain() // renders the pages
 	audited()
 	var ratios []float64
@@ -41,7 +42,9 @@ func BenchmarkAuditOverhead(b *testing.B) {
 		}
 		with += time.Since(start)
 		without := (before + plain()) / 2
-		ratios, totalWith, totalWithout = append(ratios, float64(with)/float64(without)), totalWith+with, totalWithout+without
+		ratios = append(ratios, float64(with)/float64(without))
+		totalWith = totalWith + with
+		totalWithout = totalWithout + without
 	}
 	found, err := r.Services().AuditLog.Find(b.Context(), audit.Query{Categories: []protocol.AuditCategory{protocol.AuditDelivery}, Limit: 1 << 30})
 	if want := (len(ratios) + 1) * devices * documents; err != nil || len(found) != want {
@@ -68,7 +71,8 @@ func preparePack(b *testing.B, r *servertest.Room, devices, documents, pages int
 	}
 	for i := range devices {
 		id := fmt.Sprint("reader-", i)
-		if err := r.Services().AddPerson(b.Context(), roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: id}, servertest.PIN); err != nil {
+		err := r.Services().AddPerson(b.Context(), roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: id}, servertest.PIN)
+		if err != nil {
 			b.Fatal(err)
 		}
 		secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(id)}})

@@ -15,7 +15,8 @@ func TestSearchExcerptsAreAudited(t *testing.T) { // [H72]
 	r := servertest.New(t)
 	secretary, hash, _ := prepareMeeting(t, r)
 	secretary.extractText("open", hash, 20)
-	delegate, log := newSignedInDevice(t, r, servertest.Delegate), watchAuditLog(t, r)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	log := watchAuditLog(t, r)
 	for _, path := range []string{"/v1/meetings/" + testMeetingID + "/search", "/v1/search"} {
 		delegate.fetchBody(path + "?q=absent")
 		log.expect(path + " without a hit")
@@ -36,13 +37,15 @@ func TestAuditorDoesNotSeeNamesOfSecretFiles(t *testing.T) { // [H71]
 	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "closed", Document: "d3"})
 	auditor := addPersonWithRole(t, r, roster.Auditor)
 	for _, form := range []string{"json", "csv"} {
-		if body := auditor.fetchBody("/v1/audit?format=" + form); strings.Contains(body, name) || !strings.Contains(body, hash) || !strings.Contains(body, "nhan-su.pdf") {
+		body := auditor.fetchBody("/v1/audit?format=" + form)
+		if strings.Contains(body, name) || !strings.Contains(body, hash) || !strings.Contains(body, "nhan-su.pdf") {
 			t.Errorf("the log must have the hash of the secret file, and the names of the others only: %s", body)
 		}
 	}
 	for words, want := range map[string]int{"xyzzy": 0, hash: 3} {
 		var page protocol.AuditLog
-		if auditor.callJSON("GET", "/v1/audit?category=document&text="+words, nil, &page); len(page.Records) != want {
+		auditor.callJSON("GET", "/v1/audit?category=document&text="+words, nil, &page)
+		if len(page.Records) != want {
 			t.Errorf("a search for %s finds %+v", words, page.Records)
 		}
 	}

@@ -84,7 +84,9 @@ func (d *testDevice) fetchBody(path string) string {
 func TestEveryWayToADocumentIsAudited(t *testing.T) { // [H70] [H72]
 	r := servertest.New(t)
 	secretary, hash, restrictedHash := prepareMeeting(t, r)
-	delegate, path, log := newSignedInDevice(t, r, servertest.Delegate), openDocumentPath(hash), watchAuditLog(t, r)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	path := openDocumentPath(hash)
+	log := watchAuditLog(t, r)
 
 	for _, part := range []string{"/info", "?prefetch", "/pages/1?width=800", "/pages/1/tile?width=3200&x=0&y=0", "/pages/1/text", "/pages/1/texts"} {
 		delegate.fetchBody(path + part)
@@ -130,12 +132,14 @@ func TestEveryWayToADocumentIsAudited(t *testing.T) { // [H70] [H72]
 
 func TestMailedAttachmentsAreAudited(t *testing.T) { // [H70]
 	r := servertest.New(t)
-	log, trail := watchAuditLog(t, r), audittrail.Trail{Log: r.Services().AuditLog}
+	log := watchAuditLog(t, r)
+	trail := audittrail.Trail{Log: r.Services().AuditLog}
 	mailing := mailqueue.Mailing{ID: "m1", Attachments: []mailqueue.Attachment{{Name: "giay-moi.pdf"}},
 		Emails: []mailqueue.Email{{Person: servertest.Chair}, {Person: servertest.Guest, NoAttachments: true}}}
 	trail.RecordMailing(t.Context(), mailing)
 	trail.RecordMailing(t.Context(), mailing)
-	if got := log.newRecords(); len(got) != 1 || got[0].What != protocol.AuditMailed || got[0].Title != "giay-moi.pdf" || got[0].Detail != "Đỗ Khắc Tường" {
+	got := log.newRecords()
+	if len(got) != 1 || got[0].What != protocol.AuditMailed || got[0].Title != "giay-moi.pdf" || got[0].Detail != "Đỗ Khắc Tường" {
 		t.Errorf("recorded %+v, want one attachment with one recipient", got)
 	}
 }
@@ -161,7 +165,8 @@ func TestRightsAndSettingsAreAudited(t *testing.T) { // [H70]
 	log.expect("audience", "item_restricted secretary Phiên họp thường kỳ|")
 
 	admin.expectStatus("PUT", "/v1/people/lan/contact", roster.Contact{Mail: "lan@example.vn"}, http.StatusOK)
-	if got := log.newRecords(); len(got) != 1 || got[0].What != protocol.AuditSettingChanged || got[0].Object != "PUT /v1/people/lan/contact" {
+	got := log.newRecords()
+	if len(got) != 1 || got[0].What != protocol.AuditSettingChanged || got[0].Object != "PUT /v1/people/lan/contact" {
 		t.Errorf("a setting outside the roster: recorded %+v", got)
 	}
 	admin.expectStatus("DELETE", "/v1/people/lan", nil, http.StatusNoContent)
@@ -190,7 +195,8 @@ func TestSecretBallotsAreNotAudited(t *testing.T) { // [H70]
 func TestActivitiesAreRecordedOnceAndSurviveRestore(t *testing.T) { // [H73]
 	r := servertest.New(t)
 	_, hash, restrictedHash := prepareMeeting(t, r)
-	delegate, log := newSignedInDevice(t, r, servertest.Delegate), watchAuditLog(t, r)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	log := watchAuditLog(t, r)
 	yesterday := time.Now().Add(-24 * time.Hour).UTC().Truncate(time.Second)
 	opened := protocol.DocumentActivity{ID: "a1", Action: protocol.AuditOpened, At: yesterday, Hash: hash, Meeting: testMeetingID, Item: "open", Name: "forged"}
 	report := func(status int, activities ...protocol.DocumentActivity) {
@@ -198,7 +204,8 @@ func TestActivitiesAreRecordedOnceAndSurviveRestore(t *testing.T) { // [H73]
 		delegate.expectStatus("POST", "/v1/audit/activities", protocol.DocumentActivities{Activities: activities}, status)
 	}
 	report(http.StatusNoContent, opened)
-	if got := log.newRecords(); len(got) != 1 || got[0].Title != "bao-cao.pdf" || !got[0].DeviceTime.Equal(yesterday) || got[0].Device.ID != "d-delegate" {
+	got := log.newRecords()
+	if len(got) != 1 || got[0].Title != "bao-cao.pdf" || !got[0].DeviceTime.Equal(yesterday) || got[0].Device.ID != "d-delegate" {
 		t.Errorf("recorded %+v", got)
 	}
 	r.RestoreBackup(r.Backup())
@@ -218,12 +225,14 @@ func TestAuditorsFilterAndExportTheAuditLog(t *testing.T) { // [H71] [H74]
 	r := servertest.New(t)
 	_, hash, _ := prepareMeeting(t, r)
 	for id, roles := range map[roster.PersonID][]roster.Role{"auditor": {roster.Auditor}} {
-		if err := r.Services().AddPerson(t.Context(), roster.Person{ID: id, Kind: roster.KindPerson, Name: string(id)}.WithRoles(roles...), servertest.PIN); err != nil {
+		err := r.Services().AddPerson(t.Context(), roster.Person{ID: id, Kind: roster.KindPerson, Name: string(id)}.WithRoles(roles...), servertest.PIN)
+		if err != nil {
 			t.Fatal(err)
 		}
 	}
 	newSignedInDevice(t, r, servertest.Delegate).fetchBody(openDocumentPath(hash))
-	auditor, log := newSignedInDevice(t, r, "auditor"), watchAuditLog(t, r)
+	auditor := newSignedInDevice(t, r, "auditor")
+	log := watchAuditLog(t, r)
 
 	var page protocol.AuditLog
 	auditor.callJSON("GET", "/v1/audit?category=document,sign_in&person=delegate&text=BAO-CAO+thuong+ky", nil, &page)
@@ -263,7 +272,8 @@ func TestBulkDownloadAlertsAuditors(t *testing.T) { // [H74]
 		t.Error("no alert in the auditor's meeting list")
 	}
 	var page protocol.AuditLog
-	if auditor.callJSON("GET", "/v1/audit?category=alert", nil, &page); page.Alerts != 1 || len(page.Records) != 1 || page.Records[0].Person != servertest.Delegate {
+	auditor.callJSON("GET", "/v1/audit?category=alert", nil, &page)
+	if page.Alerts != 1 || len(page.Records) != 1 || page.Records[0].Person != servertest.Delegate {
 		t.Errorf("alerts = %+v", page)
 	}
 	if hasAlert() {
@@ -298,7 +308,8 @@ func TestAdministratorWhoIsNoAuditorReadsOnlySignIns(t *testing.T) { // [H71]
 func TestOfficialStepsAndCorrectionsAreAudited(t *testing.T) { // [H70]
 	r := servertest.New(t)
 	f := newOfficialFixture(t, r)
-	log, ref := watchAuditLog(t, r), meeting.OfficialRef{Type: official.Minutes}
+	log := watchAuditLog(t, r)
+	ref := meeting.OfficialRef{Type: official.Minutes}
 	f.secretary.runCommand(f.meetingID, meeting.CorrectAttendance{Sitting: 1, Person: servertest.Guest, As: attendance.AttendsByPhone, Reason: "lý do riêng"})
 	issued := f.issue(ref, 1)
 	var got []string

@@ -24,7 +24,8 @@ import (
 func issueCertificate(t *testing.T, host string, notAfter time.Time) (root *x509.Certificate, files map[string][]byte) {
 	t.Helper()
 	sign := func(tpl, parent *x509.Certificate, public, by *ecdsa.PrivateKey) *x509.Certificate {
-		tpl.SerialNumber, tpl.NotBefore = big.NewInt(time.Now().UnixNano()), time.Now().Add(-48*time.Hour)
+		tpl.SerialNumber = big.NewInt(time.Now().UnixNano())
+		tpl.NotBefore = time.Now().Add(-48 * time.Hour)
 		der, err := x509.CreateCertificate(rand.Reader, tpl, parent, public.Public(), by)
 		if err != nil {
 			t.Fatal(err)
@@ -91,11 +92,13 @@ func TestCertificateUpload(t *testing.T) {
 	}
 	root, files := issueCertificate(t, "localhost", time.Now().AddDate(1, 0, 0))
 	without := map[string][]byte{"phonghop.cer": files["phonghop.cer"]}
-	if status, page = b.sendFiles("/certificate", without); status != http.StatusUnprocessableEntity || !strings.Contains(page, "Thiếu khóa riêng") {
+	status, page = b.sendFiles("/certificate", without)
+	if status != http.StatusUnprocessableEntity || !strings.Contains(page, "Thiếu khóa riêng") {
 		t.Errorf("without a key: %d %s", status, page)
 	}
 	large := map[string][]byte{"phonghop.zip": make([]byte, 1<<20)} // a little more with the rest of the form
-	if status, page = b.sendFiles("/certificate", large); status != http.StatusUnprocessableEntity || !strings.Contains(page, "Không thấy chứng thư") {
+	status, page = b.sendFiles("/certificate", large)
+	if status != http.StatusUnprocessableEntity || !strings.Contains(page, "Không thấy chứng thư") {
 		t.Errorf("another file: %d %s", status, page)
 	}
 	trusted := func() error {
@@ -110,26 +113,30 @@ func TestCertificateUpload(t *testing.T) {
 	if trusted() == nil {
 		t.Fatal("certificate is trusted before the upload")
 	}
-	if status, page = b.sendFiles("/certificate", files); status != http.StatusOK || !strings.Contains(page, `role="status"`) || !strings.Contains(page, "https://localhost:") ||
+	status, page = b.sendFiles("/certificate", files)
+	if status != http.StatusOK || !strings.Contains(page, `role="status"`) || !strings.Contains(page, "https://localhost:") ||
 		!strings.Contains(page, "CA của tỉnh") || strings.Contains(page, `class="wrong"`) {
 		t.Errorf("taken: %d %s", status, page)
 	}
 	if err := trusted(); err != nil {
 		t.Errorf("a browser: %v", err)
 	}
-	if first, _, _ := strings.Cut(page, `action="/certificate/remove"`); strings.Count(first, "<details>") != strings.Count(first, "</details>")+1 {
+	first, _, _ := strings.Cut(page, `action="/certificate/remove"`)
+	if strings.Count(first, "<details>") != strings.Count(first, "</details>")+1 {
 		t.Error("remove button is not inside a details element")
 	}
 	socket.send(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{{Stream: protocol.RoomStream}}})
 	socket.readUntil(protocol.TypeStream)
-	if _, page = b.send("/certificate/remove", nil, b.baseURL); strings.Contains(page, "https://localhost:") || trusted() == nil {
+	_, page = b.send("/certificate/remove", nil, b.baseURL)
+	if strings.Contains(page, "https://localhost:") || trusted() == nil {
 		t.Errorf("removed: %s", page)
 	}
 
 	// The page warns if the uploaded certificate expires soon, and if the certificate's host name does not resolve in
 	// DNS.
 	_, files = issueCertificate(t, "phonghop.invalid", time.Now().Add(12*time.Hour))
-	if _, page = b.sendFiles("/certificate", files); strings.Count(page, `class="wrong"`) != 2 || !strings.Contains(page, "phonghop.invalid → 127.0.0.1") {
+	_, page = b.sendFiles("/certificate", files)
+	if strings.Count(page, `class="wrong"`) != 2 || !strings.Contains(page, "phonghop.invalid → 127.0.0.1") {
 		t.Errorf("ends soon: %s", page)
 	}
 }
@@ -139,7 +146,8 @@ func TestCertificateUploadRequiresTLSAndAdmin(t *testing.T) {
 	r := servertest.New(t)
 	s, c := servePlainHTTPAs(t, r, servertest.Secretary)
 	for _, method := range []string{"GET", "POST"} {
-		if resp := plainHTTPRequest(t, method, s.URL+"/certificate", nil, map[string]string{"Cookie": c.Name + "=" + c.Value, "Origin": s.URL}); resp.StatusCode != http.StatusForbidden {
+		resp := plainHTTPRequest(t, method, s.URL+"/certificate", nil, map[string]string{"Cookie": c.Name + "=" + c.Value, "Origin": s.URL})
+		if resp.StatusCode != http.StatusForbidden {
 			t.Errorf("%s without encryption: %d", method, resp.StatusCode)
 		}
 	}

@@ -34,7 +34,10 @@ func (d *testDevice) reportTime() {
 	if err != nil {
 		d.t.Fatal(err)
 	}
-	defer func() { _, _ = resp.Body.Close(), ws.Close() }()
+	defer func() {
+		_ = resp.Body.Close()
+		_ = ws.Close()
+	}()
 	(&testWebSocket{t: d.t, ws: ws}).send(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: "tablet", Now: d.room.Now()})
 	_, _, _ = ws.ReadMessage() // the welcome, or the end of the connection if the time was set
 }
@@ -96,7 +99,8 @@ func newClockFixture(t *testing.T) *officialFixture {
 	r.AddOffice()
 	f := &officialFixture{t: t, room: r, meetingID: testMeetingID}
 	f.secretary, _, _ = prepareMeeting(t, r)
-	f.chair, f.delegate = newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
+	f.chair = newSignedInDevice(t, r, servertest.Chair)
+	f.delegate = newSignedInDevice(t, r, servertest.Delegate)
 	f.draftPoll("poll")
 	f.chair.runCommand("poll", meeting.SendConsultation{Submission: 1})
 	return f
@@ -155,7 +159,9 @@ func TestStartWithAWrongClock(t *testing.T) { // [E13] [E15] [E16]
 func holdSittingWithWrongClock(t *testing.T, systemError time.Duration, isFixedByRestart bool) {
 	f := newClockFixture(t)
 	r := f.room
-	unused, before, deadline := f.secretary.upload("unused.pdf", servertest.PDF("unused", 1)), auditActions(t, r), f.state("poll").Ends
+	unused := f.secretary.upload("unused.pdf", servertest.PDF("unused", 1))
+	before := auditActions(t, r)
+	deadline := f.state("poll").Ends
 	runJobs(t, r)
 	restartWithClockError(r, 15*time.Hour, systemError)
 	runJobs(t, r)
@@ -196,13 +202,15 @@ func holdSittingWithWrongClock(t *testing.T, systemError time.Duration, isFixedB
 
 func TestNobodyIsLockedByAWrongClock(t *testing.T) { // [E13]
 	r := servertest.New(t)
-	if err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetProfile{Profile: security.Level2}); err != nil {
+	err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetProfile{Profile: security.Level2})
+	if err != nil {
 		t.Fatal(err)
 	}
 	runJobs(t, r)
 	for _, goWrong := range []func(){func() { r.SetSystemClockError(46 * oneDay) }, func() { restartWithClockError(r, time.Minute, 46*oneDay) }} {
 		goWrong()
-		if runJobs(t, r); len(r.Services().Registry.Roster().State().Locked) > 0 {
+		runJobs(t, r)
+		if len(r.Services().Registry.Roster().State().Locked) > 0 {
 			t.Fatalf("locked: %v", r.Services().Registry.Roster().State().Locked)
 		}
 	}
@@ -211,16 +219,20 @@ func TestNobodyIsLockedByAWrongClock(t *testing.T) { // [E13]
 func TestSystemClockJumpsDuringASitting(t *testing.T) { // [E13] [E14]
 	for _, jump := range []time.Duration{-7 * time.Hour, 31 * oneDay} {
 		f := newClockFixture(t)
-		r, socket := f.room, f.chair.connect()
+		r := f.room
+		socket := f.chair.connect()
 		start := r.Now()
 		f.chair.runCommand(testMeetingID, meeting.OpenSitting{})
 		r.SetSystemClockError(jump)
 		r.AdvanceClock(11 * time.Minute)
-		if got, code := f.secretary.clockProblem(), socket.waitForClose(); got != protocol.ClockJumped || code != protocol.CloseServerRestart {
+		got := f.secretary.clockProblem()
+		code := socket.waitForClose()
+		if got != protocol.ClockJumped || code != protocol.CloseServerRestart {
 			t.Errorf("the desk is told %q, and the sockets get %d", got, code)
 		}
 		f.chair.runCommand(testMeetingID, meeting.Close{})
-		if f.chair.reportTime(); f.secretary.clockProblem() != protocol.ClockSystemDiffers || !f.state("poll").AcceptsAnswers(r.Now()) {
+		f.chair.reportTime()
+		if f.secretary.clockProblem() != protocol.ClockSystemDiffers || !f.state("poll").AcceptsAnswers(r.Now()) {
 			t.Errorf("after a device has agreed, the desk is told %q, or the poll is closed", f.secretary.clockProblem())
 		}
 		f.checkMinutesHaveTimes(start, r.Now())
@@ -234,10 +246,12 @@ func TestPollEndsAfterTetOnceDevicesAgree(t *testing.T) { // [E14] [Q17]
 	onServerHost := f.secretary.dial()
 	onServerHost.send(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: "desk", Now: f.room.Now()})
 	onServerHost.readUntil(protocol.TypeWelcome)
-	if f.chair.reportTime(); f.secretary.clockProblem() != protocol.ClockUnverified || f.state("poll").ConsultationStage() != meeting.StageOpen {
+	f.chair.reportTime()
+	if f.secretary.clockProblem() != protocol.ClockUnverified || f.state("poll").ConsultationStage() != meeting.StageOpen {
 		t.Fatalf("with one device, the desk is told %q, or the poll is closed", f.secretary.clockProblem())
 	}
-	if f.delegate.reportTime(); f.secretary.clockProblem() != "" {
+	f.delegate.reportTime()
+	if f.secretary.clockProblem() != "" {
 		t.Fatalf("with two devices, the desk is told %q", f.secretary.clockProblem())
 	}
 	if s := f.state("poll"); !s.AcceptsAnswers(f.room.Now().Add(9*time.Minute)) || s.AcceptsAnswers(f.room.Now().Add(11*time.Minute)) {
@@ -271,11 +285,13 @@ func TestWrongClockLocksNoGuestAndSendsNoReminder(t *testing.T) { // [E13] [U15]
 	if sent := f.room.SendReminders(); len(sent) > 0 || !guest.isSignedIn() {
 		t.Errorf("the guest is signed out, or reminders were sent: %q", sent)
 	}
-	if f.room.AdvanceClock(2 * oneDay); guest.isSignedIn() {
+	f.room.AdvanceClock(2 * oneDay)
+	if guest.isSignedIn() {
 		t.Error("the guest's account does not expire on the monotonic clock")
 	}
 	f.secretary.setClock(f.room.Now())
-	if f.room.AdvanceClock(19 * oneDay); f.room.SendReminders()[servertest.Delegate] == "" {
+	f.room.AdvanceClock(19 * oneDay)
+	if f.room.SendReminders()[servertest.Delegate] == "" {
 		t.Error("no reminder follows once the day has really come")
 	}
 }
@@ -302,7 +318,8 @@ func TestSecretsKeepTheirNumbersWhenTheTimeStepsBack(t *testing.T) { // [A27]
 	secretary.setClock(r.Now().Add(-time.Hour))
 	secretary.makeConfidential(hash, meeting.Handling{})
 	var register protocol.SecretRegister
-	if secretary.callJSON("GET", "/v1/secret-register", nil, &register); len(register.Entries) != 2 || !register.Entries[0].At.After(register.Entries[1].At) {
+	secretary.callJSON("GET", "/v1/secret-register", nil, &register)
+	if len(register.Entries) != 2 || !register.Entries[0].At.After(register.Entries[1].At) {
 		t.Errorf("the first entry is not number 1: %+v", register.Entries)
 	}
 }
@@ -320,7 +337,8 @@ func TestSessionsKeepTheirLifetime(t *testing.T) { // [E13] [E16]
 			days               time.Duration
 			isOldIn, isAdminIn bool
 		}{{0, true, true}, {20, true, true}, {2, false, true}, {9, false, false}} {
-			if r.AdvanceClock(step.days * oneDay); old.isSignedIn() != step.isOldIn || admin.isSignedIn() != step.isAdminIn {
+			r.AdvanceClock(step.days * oneDay)
+			if old.isSignedIn() != step.isOldIn || admin.isSignedIn() != step.isAdminIn {
 				t.Fatalf("with an error of %v, the sessions do not last 30 days: %+v", systemError, step)
 			}
 		}

@@ -25,7 +25,8 @@ func (d *testDevice) makeConfidential(hash string, rules meeting.Handling) {
 
 func TestConfidentialFileIsNotSigned(t *testing.T) { // [A22]
 	f := newApprovedMinutes(t, servertest.New(t))
-	target, code := f.signingTarget(official.ChairSigner), string(meeting.ConfidentialElsewhere)
+	target := f.signingTarget(official.ChairSigner)
+	code := string(meeting.ConfidentialElsewhere)
 	var urls protocol.SignServiceURLs
 	f.chair.callJSON("POST", f.path(minutesRef, "/sign-service"), target, &urls)
 	if resp, _ := f.chair.fetch(urls.Download); resp.StatusCode != 200 {
@@ -70,7 +71,8 @@ func TestRunningExportOmitsARemovedConfidentialDocument(t *testing.T) { // [A22]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	secretary.attachMarked(meeting.Handling{NoDownload: true})
-	s, filesWritten := r.Services(), 0
+	s := r.Services()
+	filesWritten := 0
 	job := export.Job{ExportRequest: protocol.ExportRequest{Kind: protocol.ExportData, Meeting: testMeetingID}, Person: s.Registry.Roster().State().People[servertest.Delegate], Now: r.Now(),
 		Registry: s.Registry, Documents: s.Documents, Confidential: s.Confidential, Notebooks: s.Notes, Progress: func(float64) error { return nil }, Warn: func(_, _ string) {}}
 	job.OnFile = func(_, _ string) {
@@ -118,7 +120,9 @@ func TestPagesOfASecretHaveItsRegisterNumber(t *testing.T) { // [A27]
 		}
 		return red
 	}
-	if first, second := redPixels(filePath(testMeetingID, "open", hash)), redPixels(filePath("m2", "i", hash)); len(first) == 0 || len(second) == 0 || slices.Equal(first, second) {
+	first := redPixels(filePath(testMeetingID, "open", hash))
+	second := redPixels(filePath("m2", "i", hash))
+	if len(first) == 0 || len(second) == 0 || slices.Equal(first, second) {
 		t.Errorf("the two entries have the same mark or none: %d and %d red pixels", len(first), len(second))
 	}
 }
@@ -133,7 +137,8 @@ func TestFileIsRefusedWhileItsRulesAreNotIndexed(t *testing.T) { // [A20]
 		t.Fatal(err)
 	}
 	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "d3"})
-	if _, err := r.Services().Confidential.Check(confidential.Request{Meeting: testMeetingID, Item: "open", Hash: hash, HasRules: found.HasRules}); err == nil {
+	_, err = r.Services().Confidential.Check(confidential.Request{Meeting: testMeetingID, Item: "open", Hash: hash, HasRules: found.HasRules})
+	if err == nil {
 		t.Error("a request that began before the removal gets the file")
 	}
 }

@@ -125,7 +125,8 @@ func TestConfidentialContentReachesNobody(t *testing.T) { // [A21] [A22] [A23]
 	secretary.runCommand(meeting.SharedShelfID, createShelfCommand(meeting.ForLibrary))
 	secretary.runCommand(meeting.SharedShelfID, meeting.AddItem{ID: "folder", Details: meeting.ItemDetails{Title: "Chung"}})
 	secretary.runCommand(meeting.SharedShelfID, meeting.AttachDocument{Item: "folder", Document: "d3", Hash: hash, Name: "a.pdf"})
-	ref, socket := task.Ref{Task: "t-1"}, secretary.connectAs("tasks")
+	ref := task.Ref{Task: "t-1"}
+	socket := secretary.connectAs("tasks")
 	socket.taskCommand(servertest.Secretary, "k1", task.Assign{Ref: ref, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}})
 	socket.taskCommand(servertest.Secretary, "k2", task.Answer{Ref: ref, Message: task.Message{Step: "s1", Files: []task.File{{Hash: hash, Name: "a.pdf"}}}})
 	devices := []*testDevice{secretary, newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Screen), newOtherSystem(secretary, "portal").testDevice}
@@ -164,7 +165,8 @@ func TestConfidentialPagesAreMarkedForEachViewer(t *testing.T) { // [A21] [A22]
 	r := servertest.New(t)
 	secretary, ordinary, _ := prepareMeeting(t, r)
 	base := filePath(testMeetingID, "open", secretary.attachMarked(meeting.Handling{NoDownload: true}))
-	delegate, projector := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Screen)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	projector := newSignedInDevice(t, r, servertest.Screen)
 	for _, image := range []string{"/pages/1?width=200", "/pages/1?width=800", "/pages/1/tile?width=3200&x=1&y=1"} {
 		delegate.expectError("GET", base+image, nil, 403, protocol.CodeHandlingNotConfirmed)
 		resp, clean := delegate.fetch(filePath(testMeetingID, "open", ordinary) + image) // the fake renderer draws all first pages alike
@@ -207,7 +209,8 @@ func TestExportsOfConfidentialDocuments(t *testing.T) { // [A22]
 		t.Errorf("pack: %+v, %d images", status, countImages(pack))
 	}
 	var got protocol.Deliveries
-	if secretary.callJSON("GET", "/v1/meetings/m1/items/open/deliveries/d3", nil, &got); len(got.Devices) != 1 || !got.Devices[0].Downloaded {
+	secretary.callJSON("GET", "/v1/meetings/m1/items/open/deliveries/d3", nil, &got)
+	if len(got.Devices) != 1 || !got.Devices[0].Downloaded {
 		t.Errorf("deliveries: %+v", got)
 	}
 	secretary.runCommand(testMeetingID, setRules(meeting.Handling{NoDownload: true}))
@@ -223,7 +226,8 @@ func TestExportsOfConfidentialDocuments(t *testing.T) { // [A22]
 			t.Fatalf("archive: %+v, file %s", status, name)
 		}
 	}
-	if text := runProgram(t, "pdftotext", saveExport(t, pack), "-"); strings.Contains(text, contentMarker) || !strings.Contains(text, "report") {
+	text := runProgram(t, "pdftotext", saveExport(t, pack), "-")
+	if strings.Contains(text, contentMarker) || !strings.Contains(text, "report") {
 		t.Errorf("text of the pack:\n%s", text)
 	}
 }
@@ -255,7 +259,8 @@ func TestRecallIsConfirmedPerDevice(t *testing.T) { // [A24] [A25]
 	secretary, _, _ := prepareMeeting(t, r)
 	hash := secretary.attachMarked(meeting.Handling{Recall: meeting.RecallAfterMeeting})
 	page := filePath(testMeetingID, "open", hash) + "/pages/1?width=200&handling=1"
-	chair, delegate := newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
+	chair := newSignedInDevice(t, r, servertest.Chair)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	confirm := func(d *testDevice) (recalled []string) {
 		var list protocol.Meetings
 		d.callJSON("GET", "/v1/meetings", nil, &list)
@@ -300,7 +305,8 @@ func TestSecretsNeedAnIndependentLAN(t *testing.T) { // [A26] [A27] [A28]
 	r.NetworkProblems.Store([]string{protocol.LANDefaultRoute})
 	secretary.callJSON("GET", "/v1/independent-lan", nil, nil)
 	var problem protocol.Problem
-	if secretary.callJSON("GET", page, nil, &problem); problem.Code != string(meeting.NeedsIndependentLAN) || !strings.Contains(problem.Message, "117/2025") {
+	secretary.callJSON("GET", page, nil, &problem)
+	if problem.Code != string(meeting.NeedsIndependentLAN) || !strings.Contains(problem.Message, "117/2025") {
 		t.Errorf("with a default route: %+v", problem)
 	}
 
@@ -309,7 +315,8 @@ func TestSecretsNeedAnIndependentLAN(t *testing.T) { // [A26] [A27] [A28]
 	for d, title := range map[*testDevice]string{secretary: "Báo cáo 12", newSignedInDevice(t, r, servertest.Delegate): ""} {
 		var register protocol.SecretRegister
 		d.callJSON("GET", "/v1/secret-register", nil, &register)
-		if e := register.Entries; len(e) != 1 || e[0].Number != "1" || e[0].Title != title || !e[0].Recalled || e[0].By != "Trần Thu Vân" || (len(e[0].Recipients) == 1) != (title != "") {
+		e := register.Entries
+		if len(e) != 1 || e[0].Number != "1" || e[0].Title != title || !e[0].Recalled || e[0].By != "Trần Thu Vân" || (len(e[0].Recipients) == 1) != (title != "") {
 			t.Errorf("register, want the title %q: %+v", title, e)
 		}
 	}

@@ -34,11 +34,13 @@ func TestConsultationIsMailedOncePerOccasion(t *testing.T) { // [Y2]
 			t.Errorf("%s: %d", path, code)
 		}
 	}
-	delegate, response := newSignedInDevice(t, r, servertest.Delegate), httptest.NewRecorder()
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	response := httptest.NewRecorder()
 	request := httptest.NewRequestWithContext(t.Context(), "POST", r.URL+"/v1/documents?name=a.pdf", http.NoBody)
 	request.Header.Set("Authorization", "Bearer "+delegate.token)
 	request.ContentLength = meeting.MaxPrivateShelfBytes + 1
-	if r.Handler().ServeHTTP(response, request); !strings.Contains(response.Body.String(), protocol.CodeUploadLimit) {
+	r.Handler().ServeHTTP(response, request)
+	if !strings.Contains(response.Body.String(), protocol.CodeUploadLimit) {
 		t.Errorf("a member who is asked has no daily upload limit: %d %s", response.Code, response.Body)
 	}
 	entry := func() protocol.MeetingSummary {

@@ -29,9 +29,12 @@ func deviceOf(t *testing.T, all []protocol.DeviceState, person string) protocol.
 
 func TestListAllDevices(t *testing.T) { // [H37] [H38]
 	r := servertest.New(t)
-	admin, chair, delegate := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	chair := newSignedInDevice(t, r, servertest.Chair)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	socket := chair.connect()
-	if status := chair.callJSON("PUT", "/v1/devices/current", protocol.DeviceReport{Documents: 14, Ready: 11}, nil); status != http.StatusNoContent {
+	status := chair.callJSON("PUT", "/v1/devices/current", protocol.DeviceReport{Documents: 14, Ready: 11}, nil)
+	if status != http.StatusNoContent {
 		t.Fatal(status)
 	}
 	chair.expectError("PUT", "/v1/devices/current", protocol.DeviceReport{Documents: 1, Ready: 2}, http.StatusBadRequest, protocol.CodeInvalid)
@@ -61,7 +64,8 @@ func TestListAllDevices(t *testing.T) { // [H37] [H38]
 // When an administrator signs a device out, the sign-out is logged and the device is not ordered to erase its data.
 func TestRemoteSignOut(t *testing.T) { // [H37]
 	r := servertest.New(t)
-	admin, chair := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair)
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	chair := newSignedInDevice(t, r, servertest.Chair)
 	socket := chair.connect()
 	id := admin.devicesOf(servertest.Chair)[0].ID
 	path := "/v1/people/" + servertest.Chair + "/devices/" + id + "/sign-in"
@@ -82,7 +86,8 @@ func TestRemoteSignOut(t *testing.T) { // [H37]
 // Signing a lost device out does not cancel the order to erase its data.
 func TestLostDeviceStaysRevoked(t *testing.T) { // [H28] [H37]
 	r := servertest.New(t)
-	admin, chair := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair)
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	chair := newSignedInDevice(t, r, servertest.Chair)
 	path := "/v1/people/" + servertest.Chair + "/devices/" + admin.devicesOf(servertest.Chair)[0].ID
 	if status := admin.callJSON("DELETE", path, nil, nil); status != http.StatusNoContent {
 		t.Fatal(status)

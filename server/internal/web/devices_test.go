@@ -22,14 +22,17 @@ func (d *testDevice) devicesOf(person string) []protocol.SignedInDevice {
 func (d *testDevice) expectCommandToEraseData(want string) {
 	d.t.Helper()
 	var p protocol.Problem
-	if status := d.callJSON("GET", "/v1/meetings", nil, &p); status != http.StatusUnauthorized || p.Code != protocol.CodeSignInRequired || p.Wipe != want {
+	status := d.callJSON("GET", "/v1/meetings", nil, &p)
+	if status != http.StatusUnauthorized || p.Code != protocol.CodeSignInRequired || p.Wipe != want {
 		d.t.Errorf("%d %+v, want to wipe %q", status, p, want)
 	}
 }
 
 func TestLostDevice(t *testing.T) { // [G5a] [H28]
 	r := servertest.New(t)
-	admin, lost, other := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Chair)
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	lost := newSignedInDevice(t, r, servertest.Chair)
+	other := newSignedInDevice(t, r, servertest.Chair)
 	socket := lost.connect()
 	all := admin.devicesOf(servertest.Chair)
 	if len(all) != 2 || all[0].Wipe != "" || all[0].Device.ID == "" {
@@ -50,14 +53,16 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 	if other.callJSON("GET", "/v1/me", nil, nil) != http.StatusOK {
 		t.Error("the person's other device was signed out")
 	}
-	if all = admin.devicesOf(servertest.Chair); len(all) != 2 || all[1].Wipe != protocol.WipeModeAll {
+	all = admin.devicesOf(servertest.Chair)
+	if len(all) != 2 || all[1].Wipe != protocol.WipeModeAll {
 		t.Errorf("%+v", all)
 	}
 	if status := lost.callJSON("DELETE", "/v1/sessions/current", nil, nil); status != http.StatusNoContent {
 		t.Errorf("confirming the wipe: status = %d, want 204", status)
 	}
 	lost.expectCommandToEraseData("")
-	if all = admin.devicesOf(servertest.Chair); len(all) != 1 {
+	all = admin.devicesOf(servertest.Chair)
+	if len(all) != 1 {
 		t.Errorf("%+v", all)
 	}
 	lines := admin.listSignIns("person=" + servertest.Chair)
@@ -68,7 +73,9 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 
 func TestNewPINWipesDevices(t *testing.T) { // [G5a]
 	r := servertest.New(t)
-	admin, chair, delegate := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	chair := newSignedInDevice(t, r, servertest.Chair)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	if admin.callJSON("PUT", "/v1/people/"+servertest.Chair+"/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
 		t.Error("administrator cannot set the PIN")
 	}

@@ -35,18 +35,23 @@ func (d *testDevice) uploadStatus(content []byte) int {
 func TestUploaderErasesAndUploadsAgain(t *testing.T) { // [H60] [H62a]
 	r := servertest.New(t)
 	secretary, officeHash, _ := prepareMeeting(t, r)
-	delegate, chair, shelf := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Chair), meeting.PrivateShelfID(servertest.Delegate)
-	hash, content := delegate.fillShelf(shelf, meeting.ForPrivateLibrary, erasedMarker), servertest.PDF(erasedMarker, 3)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	chair := newSignedInDevice(t, r, servertest.Chair)
+	shelf := meeting.PrivateShelfID(servertest.Delegate)
+	hash := delegate.fillShelf(shelf, meeting.ForPrivateLibrary, erasedMarker)
+	content := servertest.PDF(erasedMarker, 3)
 	delegate.runCommand(shelf, meeting.AttachDocument{Item: "folder", Document: "copy", Title: "Bản sao", Hash: officeHash, Name: "b.pdf"})
 	var found protocol.ErasableFiles
-	if delegate.callJSON("GET", "/v1/erasable-files", nil, &found); len(found.Files) != 1 || found.Files[0].Hash != hash {
+	delegate.callJSON("GET", "/v1/erasable-files", nil, &found)
+	if len(found.Files) != 1 || found.Files[0].Hash != hash {
 		t.Errorf("erasable files: %+v", found)
 	}
 	delegate.expectError("PUT", "/v1/erasures/"+officeHash, anyErasure, http.StatusNotFound, protocol.CodeNotFound)
 	chair.expectError("PUT", "/v1/erasures/"+hash, anyErasure, http.StatusNotFound, protocol.CodeNotFound)
 	delegate.erase(hash, 1)
 	delegate.erase(hash, 1)
-	if e := delegate.onlyErasure(r); e.State != protocol.ErasureErased || e.Name == "" || len(filesWithText(t, filepath.Join(r.Dir(), "documents"), erasedMarkerEnd)) > 0 {
+	e := delegate.onlyErasure(r)
+	if e.State != protocol.ErasureErased || e.Name == "" || len(filesWithText(t, filepath.Join(r.Dir(), "documents"), erasedMarkerEnd)) > 0 {
 		t.Errorf("the uploader sees %+v", e)
 	}
 	if e := secretary.onlyErasure(r); e.Name != "" || !e.MayAllowUpload || strings.Contains(string(chair.rawGet("/v1/erasures")), hash) {
@@ -56,7 +61,8 @@ func TestUploaderErasesAndUploadsAgain(t *testing.T) { // [H60] [H62a]
 	permission := "/v1/erasures/" + hash + "/upload-permission"
 	chair.expectError("POST", permission, nil, http.StatusNotFound, protocol.CodeNotFound)
 	secretary.expectStatus("POST", permission, nil, http.StatusOK)
-	if r.AdvanceClock(25 * time.Hour); delegate.uploadStatus(content) != http.StatusGone {
+	r.AdvanceClock(25 * time.Hour)
+	if delegate.uploadStatus(content) != http.StatusGone {
 		t.Error("the permission lasts more than a day")
 	}
 	delegate.expectStatus("POST", permission, nil, http.StatusOK)
@@ -69,7 +75,8 @@ func TestUploaderErasesAndUploadsAgain(t *testing.T) { // [H60] [H62a]
 		t.Errorf("after the upload: %+v, or the permission is not logged (%v)", e, err)
 	}
 	delegate.expectStatus("GET", filePath(shelf, "folder", hash)+"/pages/1/text", nil, http.StatusOK)
-	if delegate.erase(hash, 1); delegate.uploadStatus(content) != http.StatusGone {
+	delegate.erase(hash, 1)
+	if delegate.uploadStatus(content) != http.StatusGone {
 		t.Error("the permission outlasts a second erasure")
 	}
 }
@@ -87,7 +94,8 @@ func TestOnlyASecretaryOfTheFileAllowsItsUpload(t *testing.T) { // [H62a]
 func TestUploadersNeedTheSecondPersonAndHaveALimit(t *testing.T) { // [H60] [H61]
 	r := servertest.New(t)
 	reviewer := addPersonWithRole(t, r, roster.Secretary)
-	delegate, shelf := newSignedInDevice(t, r, servertest.Delegate), meeting.PrivateShelfID(servertest.Delegate)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	shelf := meeting.PrivateShelfID(servertest.Delegate)
 	first := delegate.fillShelf(shelf, meeting.ForPrivateLibrary, "first")
 	setSecurityProfile(t, r, security.Level2)
 	delegate.erase(first, 1)
@@ -109,7 +117,8 @@ func TestRecordCannotBeErased(t *testing.T) { // [H60]
 	const id = "plan"
 	r := servertest.New(t)
 	secretary, votedHash, _ := prepareMeeting(t, r)
-	delegate, chair := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Chair)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	chair := newSignedInDevice(t, r, servertest.Chair)
 	expectProtected := func(hash string, devices ...*testDevice) {
 		t.Helper()
 		for _, d := range append(devices, secretary) {
@@ -119,7 +128,8 @@ func TestRecordCannotBeErased(t *testing.T) { // [H60]
 			}
 		}
 	}
-	wrong, sent := secretary.upload("a.pdf", servertest.PDF("wrong", 1)).Hash, secretary.upload("a.pdf", servertest.PDF("sent", 1)).Hash
+	wrong := secretary.upload("a.pdf", servertest.PDF("wrong", 1)).Hash
+	sent := secretary.upload("a.pdf", servertest.PDF("sent", 1)).Hash
 	for _, c := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Kế hoạch", Purpose: meeting.ForOpinions}},
 		meeting.PlanConsultation{Title: "Kế hoạch", Questions: []string{"Thông qua"}, Workdays: 2},
@@ -154,7 +164,8 @@ func TestRecordCannotBeErased(t *testing.T) { // [H60]
 	chair.runCommand(testMeetingID, meeting.OpenVote{Item: "open", Vote: "v"})
 	expectProtected(votedHash)
 
-	progress, ref := addTaskWithFile(t, r, servertest.PDF("progress", 1)), task.Ref{Task: "t"}
+	progress := addTaskWithFile(t, r, servertest.PDF("progress", 1))
+	ref := task.Ref{Task: "t"}
 	result := delegate.upload("a.pdf", servertest.PDF("result", 1)).Hash
 	delegate.connect().taskCommand(servertest.Delegate, "k4", task.Submit{Ref: ref, Message: task.Message{Step: "r", Text: "Xong", Files: []task.File{{Hash: result, Name: "a.pdf"}}}})
 	expectProtected(result, delegate)
@@ -214,7 +225,8 @@ func TestGradedFileCannotBeErased(t *testing.T) { // [H60]
 func TestOldConfirmedResultStaysProtectedAndReadable(t *testing.T) { // [H60] [Z7]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
-	delegate, ref := newSignedInDevice(t, r, servertest.Delegate), task.Ref{Task: "t"}
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	ref := task.Ref{Task: "t"}
 	addTaskWithFile(t, r, servertest.PDF("progress", 1))
 	result := delegate.upload("a.pdf", servertest.PDF("result", 1)).Hash
 	delegate.connect().taskCommand(servertest.Delegate, "k4", task.Submit{Ref: ref, Message: task.Message{Step: "r", Text: "Xong", Files: []task.File{{Hash: result, Name: "a.pdf"}}}})
@@ -269,7 +281,8 @@ func TestOwnFileCannotBeErasedOnceOthersDependOnIt(t *testing.T) { // [H60]
 			secretary, _, _ := prepareMeeting(t, r)
 			delegate := newSignedInDevice(t, r, servertest.Delegate)
 			secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
-			hash, want := delegate.upload("a.pdf", servertest.PDF("own", 1)).Hash, http.StatusOK
+			hash := delegate.upload("a.pdf", servertest.PDF("own", 1)).Hash
+			want := http.StatusOK
 			delegate.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "own", Title: "Báo cáo", Hash: hash, Name: "a.pdf"})
 			if change != nil {
 				change(secretary, delegate, newSignedInDevice(t, r, servertest.Chair), hash)
@@ -286,13 +299,16 @@ func TestSubmissionIsNotBothAcceptedAndErased(t *testing.T) { // [H60] [H62]
 		t.Run(name, func(t *testing.T) {
 			r := servertest.New(t)
 			secretary, _, _ := prepareMeeting(t, r)
-			delegate, log := newSignedInDevice(t, r, servertest.Delegate), r.EventLog()
+			delegate := newSignedInDevice(t, r, servertest.Delegate)
+			log := r.EventLog()
 			secretary.runCommand(testMeetingID, meeting.RequestSubmission{Item: "open", From: servertest.Delegate, Due: r.Now().AddDate(0, 0, 20).Format(time.DateOnly)})
 			hash := delegate.upload("a.pdf", servertest.PDF("submitted", 1)).Hash
 			delegate.runCommand(testMeetingID, meeting.Submit{Item: "open", Submission: "s", Hash: hash, Name: "a.pdf"})
 			r.StopBackgroundJobs()
-			status, erasing := make(chan int, 1), make(chan struct{})
-			started, erase := sync.OnceFunc(func() { close(erasing) }), func() int { return delegate.callJSON("PUT", "/v1/erasures/"+hash, anyErasure, nil) }
+			status := make(chan int, 1)
+			erasing := make(chan struct{})
+			started := sync.OnceFunc(func() { close(erasing) })
+			erase := func() int { return delegate.callJSON("PUT", "/v1/erasures/"+hash, anyErasure, nil) }
 			log.BeforeAppend(func(b engine.LogWriteBatch) {
 				switch {
 				case b.Owner == protocol.MeetingStream(testMeetingID):
@@ -326,10 +342,12 @@ func TestSubmissionIsNotBothAcceptedAndErased(t *testing.T) { // [H60] [H62]
 func TestErasureKeepsAnotherConversionThatIsInUse(t *testing.T) { // [H62]
 	r := servertest.New(t)
 	_, first, _ := prepareMeeting(t, r)
-	if err := r.Services().AddPerson(t.Context(), roster.Person{ID: "reviewer", Name: "Người duyệt"}.WithRoles(roster.Secretary), servertest.PIN); err != nil {
+	err := r.Services().AddPerson(t.Context(), roster.Person{ID: "reviewer", Name: "Người duyệt"}.WithRoles(roster.Secretary), servertest.PIN)
+	if err != nil {
 		t.Fatal(err)
 	}
-	secretary, reviewer := addPersonWithRole(t, r, roster.Secretary), newSignedInDevice(t, r, "reviewer")
+	secretary := addPersonWithRole(t, r, roster.Secretary)
+	reviewer := newSignedInDevice(t, r, "reviewer")
 	second := secretary.upload("b.pdf", servertest.PDF("second", 1)).Hash
 	secretary.runCommand(testMeetingID, meeting.TakeOver{})
 	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "second", Title: "Bản hai", Hash: second, Name: "b.pdf"})
@@ -343,7 +361,8 @@ func TestErasureKeepsAnotherConversionThatIsInUse(t *testing.T) { // [H62]
 	}
 	reviewer.expectStatus("POST", "/v1/erasures/"+first+"/approval", nil, http.StatusOK)
 	secretary.expectStatus("GET", filePath(testMeetingID, "open", second)+"/pages/1/text", nil, http.StatusOK)
-	if reviewer.expectStatus("POST", "/v1/erasures/"+second+"/approval", nil, http.StatusOK); !r.Services().Registry.Roster().State().ErasedFiles[original.Hash] {
+	reviewer.expectStatus("POST", "/v1/erasures/"+second+"/approval", nil, http.StatusOK)
+	if !r.Services().Registry.Roster().State().ErasedFiles[original.Hash] {
 		t.Error("the original outlasts its last conversion")
 	}
 }

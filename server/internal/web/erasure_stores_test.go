@@ -23,7 +23,9 @@ import (
 func attachScanAndOfficeFile(t *testing.T, r *servertest.Room) (secretary *testDevice, hashes []string) {
 	t.Helper()
 	r.Stop()
-	r.WithOCR, r.OCRText, r.WithConverter = true, erasedMarker, true
+	r.WithOCR = true
+	r.OCRText = erasedMarker
+	r.WithConverter = true
 	r.Start()
 	secretary, _, _ = prepareMeeting(t, r)
 	for id, content := range map[meeting.DocumentID][]byte{"scan": servertest.PDF(servertest.TitlePrefixNoText, 2), "office": []byte("office " + erasedMarker)} {
@@ -69,7 +71,8 @@ func TestErasureInPostgreSQLAndS3(t *testing.T) { // [H62] [H63]
 	server := pgtest.Start(t)
 	for _, store := range []string{"database", "S3"} {
 		t.Run(store, func(t *testing.T) {
-			url, bucket := server.Database(t), s3test.New(t)
+			url := server.Database(t)
+			bucket := s3test.New(t)
 			r := servertest.NewWithPostgreSQL(t, url)
 			if store == "S3" {
 				cache, err := s3.Open(t.Context(), bucket.Address, filepath.Join(r.Dir(), "s3"), r.ID, func(err error) error { return err })
@@ -104,7 +107,8 @@ func TestErasureInPostgreSQLAndS3(t *testing.T) { // [H62] [H63]
 			for _, statement := range []string{"ANALYZE", "VACUUM FULL"} { // as docs/admin/erasing.md says
 				server.ExecInDatabaseAtURL(t, url, statement)
 			}
-			if found := slices.Concat(inDatabase(), filesWithText(t, r.Dir(), erasedMarkerEnd), bucket.ObjectsContaining(erasedMarkerEnd)); len(found) > 0 {
+			found := slices.Concat(inDatabase(), filesWithText(t, r.Dir(), erasedMarkerEnd), bucket.ObjectsContaining(erasedMarkerEnd))
+			if len(found) > 0 {
 				t.Errorf("the marker is in %q", found)
 			}
 		})

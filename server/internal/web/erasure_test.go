@@ -56,7 +56,8 @@ func (d *testDevice) erase(hash string, places int) {
 func (d *testDevice) onlyErasure(r *servertest.Room) protocol.Erasure {
 	d.t.Helper()
 	var all protocol.Erasures
-	if err := r.Services().Erasure.Finish(d.t.Context()); err != nil || d.callJSON("GET", "/v1/erasures", nil, &all) != http.StatusOK || len(all.Erasures) != 1 {
+	err := r.Services().Erasure.Finish(d.t.Context())
+	if err != nil || d.callJSON("GET", "/v1/erasures", nil, &all) != http.StatusOK || len(all.Erasures) != 1 {
 		d.t.Fatalf("erasures: %+v, %v", all, err)
 	}
 	return all.Erasures[0]
@@ -65,12 +66,15 @@ func (d *testDevice) onlyErasure(r *servertest.Room) protocol.Erasure {
 // addTaskWithFile has the secretary assign a task, and the delegate report on it with a file.
 func addTaskWithFile(t *testing.T, r *servertest.Room, content []byte) (hash string) {
 	t.Helper()
-	secretary, delegate, ref := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Delegate), task.Ref{Task: "t"}
+	secretary := newSignedInDevice(t, r, servertest.Secretary)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	ref := task.Ref{Task: "t"}
 	secretary.connect().taskCommand(servertest.Secretary, "k1", task.Assign{Ref: ref, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}})
 	socket := delegate.connect()
 	socket.taskCommand(servertest.Delegate, "k2", task.Accept{Ref: ref})
 	hash = delegate.upload("tien-do.pdf", content).Hash
-	if m := socket.taskCommand(servertest.Delegate, "k3", task.Report{Ref: ref, Message: task.Message{Step: "s", Files: []task.File{{Hash: hash, Name: "tien-do.pdf"}}}}); m.Type != protocol.TypeCommandDone {
+	m := socket.taskCommand(servertest.Delegate, "k3", task.Report{Ref: ref, Message: task.Message{Step: "s", Files: []task.File{{Hash: hash, Name: "tien-do.pdf"}}}})
+	if m.Type != protocol.TypeCommandDone {
 		t.Fatalf("report: %+v", m)
 	}
 	return hash
@@ -143,20 +147,23 @@ func TestErasedFileLeavesNoTrace(t *testing.T) { // [H61] [H62]
 	}
 	check := func(when string) {
 		d := newSignedInDevice(t, r, servertest.Secretary)
-		if resp := d.do("POST", "/v1/documents?name=a.pdf", bytes.NewReader(content), nil); resp.Body.Close() != nil || resp.StatusCode != http.StatusGone {
+		resp := d.do("POST", "/v1/documents?name=a.pdf", bytes.NewReader(content), nil)
+		if resp.Body.Close() != nil || resp.StatusCode != http.StatusGone {
 			t.Errorf("%s, a new upload: status %d", when, resp.StatusCode)
 		}
 		served := d.everythingServed(t, hash, keptHash)
 		records, err := r.Services().AuditLog.Find(t.Context(), audit.Query{Limit: 1000})
 		served["audit log"] = fmt.Sprint(records, err)
-		if found := slices.Concat(sourcesWithMarker(served), filesWithText(t, r.Dir(), erasedMarkerEnd), filesWithText(t, filepath.Join(r.Dir(), "pages"), hash)); len(found) > 0 {
+		found := slices.Concat(sourcesWithMarker(served), filesWithText(t, r.Dir(), erasedMarkerEnd), filesWithText(t, filepath.Join(r.Dir(), "pages"), hash))
+		if len(found) > 0 {
 			t.Errorf("%s, the marker is in %q", when, found)
 		}
 		if !strings.Contains(served["streams"], `"erased_files":{"`+hash) || !strings.Contains(served["audit log"], "Tải nhầm") || len(d.search("report", "").Hits) == 0 {
 			t.Errorf("%s, the erasure is not in the logs, or another file is not found", when)
 		}
 		d.expectError("GET", "/v1/meetings/m1/items/open/documents/"+hash+"/pages/1?width=200", nil, http.StatusGone, "document_erased")
-		if v, err := app.Verify(t.Context(), app.RoomStorageLocation{Dir: r.Dir()}, "", nil); err != nil || v.Events.FirstBreak != nil || len(v.Problems) > 0 || len(r.Services().Documents.DamagedHashes()) > 0 {
+		v, err := app.Verify(t.Context(), app.RoomStorageLocation{Dir: r.Dir()}, "", nil)
+		if err != nil || v.Events.FirstBreak != nil || len(v.Problems) > 0 || len(r.Services().Documents.DamagedHashes()) > 0 {
 			t.Errorf("%s, verification: %+v, %v", when, v, err)
 		}
 	}
@@ -181,7 +188,8 @@ func TestErasureIsFinishedAfterACrash(t *testing.T) { // [H62] [H63]
 		t.Fatal("the file is gone before the restart")
 	}
 	r.Start()
-	if e := secretary.onlyErasure(r); e.State != protocol.ErasureErasing || len(filesWithText(t, filepath.Join(r.Dir(), "documents"), erasedMarkerEnd)) > 0 {
+	e := secretary.onlyErasure(r)
+	if e.State != protocol.ErasureErasing || len(filesWithText(t, filepath.Join(r.Dir(), "documents"), erasedMarkerEnd)) > 0 {
 		t.Errorf("during a sitting, the file must be deleted and the scrub must wait: %+v", e)
 	}
 	chair.runCommand(testMeetingID, meeting.EndSitting{})
@@ -200,11 +208,14 @@ func setSecurityProfile(t *testing.T, r *servertest.Room, p security.Profile) {
 func TestErasureNeedsASecondPersonInStricterProfiles(t *testing.T) { // [H61] [H63]
 	r := servertest.New(t)
 	_, hash, _ := prepareMeeting(t, r)
-	first, second := addPersonWithRole(t, r, roster.Secretary), roster.Person{ID: "second", Name: "Người thứ hai"}.WithRoles(roster.Secretary)
+	first := addPersonWithRole(t, r, roster.Secretary)
+	second := roster.Person{ID: "second", Name: "Người thứ hai"}.WithRoles(roster.Secretary)
 	if err := r.Services().AddPerson(t.Context(), second, servertest.PIN); err != nil {
 		t.Fatal(err)
 	}
-	other, auditor, path := newSignedInDevice(t, r, "second"), addPersonWithRole(t, r, roster.Auditor), "/v1/erasures/"+hash
+	other := newSignedInDevice(t, r, "second")
+	auditor := addPersonWithRole(t, r, roster.Auditor)
+	path := "/v1/erasures/" + hash
 	first.runCommand(testMeetingID, meeting.TakeOver{})
 	setSecurityProfile(t, r, security.Level2)
 
@@ -233,7 +244,8 @@ func TestErasureNeedsASecondPersonInStricterProfiles(t *testing.T) { // [H61] [H
 func TestOnlyManagedFilesCanBeErased(t *testing.T) { // [H60] [H61]
 	r := servertest.New(t)
 	f := newOfficialFixture(t, r)
-	scan, request := f.issue(minutesRef, 1).Scan.Hash, protocol.EraseFileRequest{Reason: "Thử", Places: 9}
+	scan := f.issue(minutesRef, 1).Scan.Hash
+	request := protocol.EraseFileRequest{Reason: "Thử", Places: 9}
 	f.secretary.runCommand(meeting.SharedShelfID, createShelfCommand(meeting.ForLibrary))
 	f.secretary.runCommand(meeting.SharedShelfID, meeting.AddItem{ID: "folder", Details: meeting.ItemDetails{Title: "Thư mục"}})
 	f.secretary.runCommand(meeting.SharedShelfID, meeting.AttachDocument{Item: "folder", Document: "d", Title: "Biên bản", Hash: scan, Name: "bien-ban.pdf"})
@@ -253,7 +265,8 @@ func TestOnlyManagedFilesCanBeErased(t *testing.T) { // [H60] [H61]
 	outsider := addPersonWithRole(t, r, roster.Secretary)
 	before := names(outsider, "")
 	outsider.runCommand(testMeetingID, meeting.TakeOver{})
-	if got := fmt.Sprint(before, names(outsider, ""), names(f.secretary, ""), names(f.secretary, "NHÂN")); got != "[] [bao-cao.pdf] [bao-cao.pdf nhan-su.pdf tien-do.pdf] [nhan-su.pdf]" {
+	got := fmt.Sprint(before, names(outsider, ""), names(f.secretary, ""), names(f.secretary, "NHÂN"))
+	if got != "[] [bao-cao.pdf] [bao-cao.pdf nhan-su.pdf tien-do.pdf] [nhan-su.pdf]" {
 		t.Errorf("files: %s", got)
 	}
 	var restricted protocol.ErasableFiles
@@ -303,7 +316,8 @@ func TestOnlyUnreferencedUploadsAreCollected(t *testing.T) { // [H64]
 	f.secretary.fillShelf(meeting.SharedShelfID, meeting.ForLibrary, "removed")
 	f.secretary.runCommand(meeting.SharedShelfID, meeting.RemoveDocument{Item: "folder", Document: "file"})
 	referenced := collectAfter(t, r, 0)
-	unused, repeated := f.secretary.upload("a.pdf", servertest.PDF(erasedMarker, 1)).Hash, f.secretary.upload("b.pdf", servertest.PDF("again", 1)).Hash
+	unused := f.secretary.upload("a.pdf", servertest.PDF(erasedMarker, 1)).Hash
+	repeated := f.secretary.upload("b.pdf", servertest.PDF("again", 1)).Hash
 	collectAfter(t, r, 0)
 	if got := collectAfter(t, r, erasure.UnusedUploadLifetime-time.Hour); !slices.Contains(got, unused) {
 		t.Fatal("an upload was deleted early")
@@ -311,7 +325,8 @@ func TestOnlyUnreferencedUploadsAreCollected(t *testing.T) { // [H64]
 	newSignedInDevice(t, r, servertest.Secretary).upload("b.pdf", servertest.PDF("again", 1))
 	want := append(slices.Clone(referenced), repeated)
 	slices.Sort(want)
-	if got := collectAfter(t, r, time.Hour); !slices.Equal(got, want) || len(filesWithText(t, filepath.Join(r.Dir(), "documents"), erasedMarkerEnd)) > 0 {
+	got := collectAfter(t, r, time.Hour)
+	if !slices.Equal(got, want) || len(filesWithText(t, filepath.Join(r.Dir(), "documents"), erasedMarkerEnd)) > 0 {
 		t.Errorf("documents: %q, want %q", got, want)
 	}
 	if got := collectAfter(t, r, erasure.UnusedUploadLifetime); !slices.Equal(got, referenced) {
@@ -322,7 +337,8 @@ func TestOnlyUnreferencedUploadsAreCollected(t *testing.T) { // [H64]
 func TestPersonalDataOfFormerStaffExpires(t *testing.T) {
 	r := servertest.New(t)
 	secretary, shared, _ := prepareMeeting(t, r)
-	delegate, shelf := newSignedInDevice(t, r, servertest.Delegate), meeting.PrivateShelfID(servertest.Delegate)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	shelf := meeting.PrivateShelfID(servertest.Delegate)
 	private := delegate.fillShelf(shelf, meeting.ForPrivateLibrary, "private")
 	delegate.runCommand(shelf, meeting.AttachDocument{Item: "folder", Document: "copy", Title: "Bản sao", Hash: shared, Name: "a.pdf"})
 	for person, id := range map[string]string{servertest.Delegate: erasedMarker, servertest.Chair: "note-of-the-chair"} {
@@ -343,7 +359,8 @@ func TestPersonalDataOfFormerStaffExpires(t *testing.T) {
 	}
 	setSecurityProfile(t, r, security.Level2)
 	hashes := collectAfter(t, r, 0)
-	if file, notes := isKept(hashes); file || notes || !slices.Contains(hashes, shared) || len(filesWithText(t, r.Dir(), "note-of-the-chair")) == 0 {
+	file, notes := isKept(hashes)
+	if file || notes || !slices.Contains(hashes, shared) || len(filesWithText(t, r.Dir(), "note-of-the-chair")) == 0 {
 		t.Errorf("private file kept: %t, notes kept: %t; documents: %q", file, notes, hashes)
 	}
 }

@@ -64,7 +64,9 @@ func TestExportHasBookmarksWithoutOtherNotes(t *testing.T) { // [X6]
 func TestExportOfWrittenOpinionsHasTheReadableAnswerFiles(t *testing.T) { // [X6] [Y3]
 	const id = "plan"
 	r := servertest.New(t)
-	secretary, chair, delegate := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
+	secretary := newSignedInDevice(t, r, servertest.Secretary)
+	chair := newSignedInDevice(t, r, servertest.Chair)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	for _, cmd := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Kế hoạch", Purpose: meeting.ForOpinions}},
 		meeting.PlanConsultation{Title: "Kế hoạch", Questions: []string{"Thông qua"}, Workdays: 2},
@@ -98,9 +100,11 @@ func TestExportOfWrittenOpinionsHasTheReadableAnswerFiles(t *testing.T) { // [X6
 
 func TestExportOfTheLibraryRespectsFolders(t *testing.T) { // [X6]
 	r := servertest.New(t)
-	admin, delegate := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Delegate)
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	fill := func(d *testDevice, shelf string, folder meeting.AddItem) {
-		folder.Type, folder.Details.Title = meeting.ItemReport, "title-"+string(folder.ID)
+		folder.Type = meeting.ItemReport
+		folder.Details.Title = "title-" + string(folder.ID)
 		d.runCommand(shelf, folder)
 		hash := d.upload("a.pdf", servertest.PDF("file-"+string(folder.ID), 1)).Hash
 		d.runCommand(shelf, meeting.AttachDocument{Item: folder.ID, Document: "d", Title: "Văn bản", Hash: hash, Name: "a.pdf"})

@@ -36,7 +36,8 @@ func zipReader(t *testing.T, data []byte) *zip.Reader {
 
 func unzip(t *testing.T, data []byte) zipFiles {
 	t.Helper()
-	z, files := zipReader(t, data), zipFiles{}
+	z := zipReader(t, data)
+	files := zipFiles{}
 	for _, f := range z.File {
 		content, err := fs.ReadFile(z, f.Name)
 		if err != nil {
@@ -173,8 +174,11 @@ func TestVerifyFindsChanges(t *testing.T) { // [X6]
 		name := files.find(t, c.file)
 		if old := files[name]; c.change == nil {
 			delete(files, name)
-		} else if files[name] = c.change(old); files[name] == old {
-			t.Fatalf("%s was not changed", name)
+		} else {
+			files[name] = c.change(old)
+			if files[name] == old {
+				t.Fatalf("%s was not changed", name)
+			}
 		}
 		if report := verifyExport(t, files.zip(t)); len(report.Problems) == 0 || !strings.Contains(report.Problems[0], name) {
 			t.Errorf("%s with the old checksum: %q", name, report.Problems)

@@ -19,7 +19,9 @@ var officeRequest = protocol.ExportRequest{Kind: protocol.ExportOffice}
 
 // fillWithMarkers adds content whose texts contain LEAK wherever an export of the office must not have them.
 func fillWithMarkers(t *testing.T, r *servertest.Room, h *voteFixture) {
-	s, member, insiders := h.secretary, h.members[0], []meeting.PersonID{servertest.Chair, servertest.Secretary}
+	s := h.secretary
+	member := h.members[0]
+	insiders := []meeting.PersonID{servertest.Chair, servertest.Secretary}
 	attach := func(d *testDevice, id string, item meeting.ItemID, text string, handling meeting.Handling) {
 		hash := d.upload("a.pdf", servertest.PDF(text, 1)).Hash
 		d.runCommand(id, meeting.AttachDocument{Item: item, Document: meeting.DocumentID(hash[:8]), Title: "Văn bản", Hash: hash, Name: "a.pdf", Handling: handling})
@@ -82,7 +84,9 @@ func TestOfficeExportNeedsASecondPersonInStricterProfiles(t *testing.T) { // [X9
 	const requests, request = "/v1/export-approvals", "/v1/export-approvals/only-secretary"
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	secretary, leader, auditor := addPersonWithRole(t, r, roster.Secretary), addPersonWithRole(t, r, roster.Leader), addPersonWithRole(t, r, roster.Auditor)
+	secretary := addPersonWithRole(t, r, roster.Secretary)
+	leader := addPersonWithRole(t, r, roster.Leader)
+	auditor := addPersonWithRole(t, r, roster.Auditor)
 	createdEarlier := secretary.createExport(officeRequest)
 	setSecurityProfile(t, r, security.Level2)
 	expectRefusal := func() {
@@ -102,7 +106,8 @@ func TestOfficeExportNeedsASecondPersonInStricterProfiles(t *testing.T) { // [X9
 		if own, others := waitingFor(secretary), waitingFor(leader); own != 0 || others != 1 {
 			t.Errorf("the request waits for its author: %d, for the leader: %d", own, others)
 		}
-		if leader.expectStatus("PUT", request, nil, http.StatusOK); waitingFor(leader) != 0 {
+		leader.expectStatus("PUT", request, nil, http.StatusOK)
+		if waitingFor(leader) != 0 {
 			t.Error("an approved request still waits")
 		}
 		data, _ := secretary.export(officeRequest)
@@ -125,7 +130,8 @@ func TestOfficeExportNeedsASecondPersonInStricterProfiles(t *testing.T) { // [X9
 	wantTexts(t, fmt.Sprint(log), "export_requested", "export_approved", "export_withdrawn", "du-lieu-co-quan")
 	r.AdvanceClock(24 * time.Hour)
 	setSecurityProfile(t, r, security.Standard) // to sign in again without changing the PINs
-	secretary, leader = newSignedInDevice(t, r, "only-secretary"), newSignedInDevice(t, r, "only-leader")
+	secretary = newSignedInDevice(t, r, "only-secretary")
+	leader = newSignedInDevice(t, r, "only-leader")
 	createdEarlier = secretary.createExport(officeRequest)
 	setSecurityProfile(t, r, security.Level2)
 	expectRefusal()

@@ -26,7 +26,8 @@ func wantPathsFitWindows(t *testing.T, zipName string, files zipFiles) {
 func TestExportPathsFitWindows(t *testing.T) { // [X5] [X6]
 	const title = "Báo cáo tình hình thực hiện nhiệm vụ phát triển kinh tế - xã hội, quốc phòng - an ninh năm 2026 và phương hướng năm 2027"
 	secretary := newSignedInDevice(t, servertest.New(t), servertest.Secretary)
-	id, item := strings.Repeat("m", 63), meeting.ItemID(strings.Repeat("i", 64))
+	id := strings.Repeat("m", 63)
+	item := meeting.ItemID(strings.Repeat("i", 64))
 	for _, id := range []string{id + "1", id + "2"} { // their folders differ only in the last character
 		secretary.runCommand(id, meeting.Create{Description: meeting.Description{Title: title, Starts: sampleNewMeeting().StartsAt}})
 		secretary.runCommand(id, meeting.AddItem{ID: item, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: title}})
@@ -43,8 +44,10 @@ func TestExportPathsFitWindows(t *testing.T) { // [X5] [X6]
 		wantTexts(t, files.find(t, "_v2.pdf"), "meetings/2040-11-23_bao-cao-tinh-hinh-thuc-hien", "/documents/01_bao-cao-tinh-hinh", "/01_bao-cao-tinh-hinh")
 	}
 
-	longest, code := archiveRequest, strings.Repeat("7", protocol.MaxDossierCode)
-	longest.Dossier.Office, longest.Dossier.Number = code, code
+	longest := archiveRequest
+	code := strings.Repeat("7", protocol.MaxDossierCode)
+	longest.Dossier.Office = code
+	longest.Dossier.Number = code
 	data, status := newOfficialFixture(t, servertest.New(t)).secretary.export(longest)
 	wantPathsFitWindows(t, status.Name, unzip(t, data))
 }

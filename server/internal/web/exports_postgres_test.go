@@ -27,7 +27,8 @@ func TestExportsStatisticsAndAPIInPostgreSQL(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if r.Start(); len(copies) == 0 {
+		r.Start()
+		if len(copies) == 0 {
 			t.Fatal("found no local copies")
 		}
 		data, status := h.secretary.export(request)
@@ -37,7 +38,8 @@ func TestExportsStatisticsAndAPIInPostgreSQL(t *testing.T) {
 			}
 		}
 		if request.Kind != protocol.ExportPack {
-			if report := verifyExport(t, data); len(report.Problems) > 0 || len(report.Unchecked) > 0 && request.Kind != protocol.ExportArchive {
+			report := verifyExport(t, data)
+			if len(report.Problems) > 0 || len(report.Unchecked) > 0 && request.Kind != protocol.ExportArchive {
 				t.Errorf("the %s export: %+v", request.Kind, report)
 			}
 		}

@@ -42,7 +42,8 @@ func (d *testDevice) tryDownload(path string) (data []byte, status protocol.Expo
 	d.t.Helper()
 	resp := d.do("GET", path+"/file", nil, nil)
 	defer func() { _ = resp.Body.Close() }()
-	if data, err = io.ReadAll(resp.Body); resp.StatusCode != 200 {
+	data, err = io.ReadAll(resp.Body)
+	if resp.StatusCode != 200 {
 		err = fmt.Errorf("status %d: %s", resp.StatusCode, data)
 	}
 	d.callJSON("GET", path, nil, &status)
@@ -96,7 +97,8 @@ func TestPackHasOnlyWhatWasAskedForAndMayBeRead(t *testing.T) { // [X3] [X4]
 	h.chair.connect().sendCommand(protocol.PrivateStream(testMeetingID), "n1", privateStrokeCommand(t, "open", "d1", "mine", 1))
 	everything := protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: testMeetingID, Notes: true, Forms: true, Restricted: true}
 	pack, status := h.chair.export(everything)
-	if want := []protocol.ExportWarning{{Code: protocol.WarningFileOmitted, What: "Phụ lục"}}; !slices.Equal(status.Warnings, want) || status.Name != "tai-lieu-hop-phien-hop-thuong-ky.pdf" {
+	want := []protocol.ExportWarning{{Code: protocol.WarningFileOmitted, What: "Phụ lục"}}
+	if !slices.Equal(status.Warnings, want) || status.Name != "tai-lieu-hop-phien-hop-thuong-ky.pdf" {
 		t.Errorf("got %+v", status)
 	}
 	if links := len(regexp.MustCompile(`/Subtype/Link`).FindAll(pack, -1)); links != 5 {
@@ -130,7 +132,8 @@ func TestExportRequestsAreChecked(t *testing.T) { // [X1] [X2]
 	secretary.expectError("GET", path, nil, 404, protocol.CodeNotFound)
 	secretary.expectError("GET", path+"/file", nil, 404, protocol.CodeNotFound)
 	secretary.runCommand(testMeetingID, meeting.RemoveParticipant{Person: servertest.Delegate})
-	if _, status, err := delegate.tryDownload(path); err == nil || status.State != protocol.ExportFailed || status.Code != protocol.CodeNotFound {
+	_, status, err := delegate.tryDownload(path)
+	if err == nil || status.State != protocol.ExportFailed || status.Code != protocol.CodeNotFound {
 		t.Errorf("after the removal: %+v, %v", status, err)
 	}
 }
@@ -233,7 +236,8 @@ func TestArchivePackagePassesValidators(t *testing.T) { // [X5]
 			data, _ := os.ReadFile(name)
 			return bytes.HasPrefix(data, []byte("%PDF-test"))
 		})
-		if out := runProgram(t, "verapdf", append([]string{"--flavour", "2b", "--format", "text"}, ours...)...); strings.Count(out, "PASS ") != 2 {
+		out := runProgram(t, "verapdf", append([]string{"--flavour", "2b", "--format", "text"}, ours...)...)
+		if strings.Count(out, "PASS ") != 2 {
 			t.Error(out)
 		}
 	})

@@ -32,7 +32,8 @@ func TestServerWithoutBrowserClient(t *testing.T) {
 		if err != nil || !strings.Contains(string(page), want) {
 			t.Errorf("%s: the page lacks %q", language, want)
 		}
-		if h := resp.Header.Get("Content-Security-Policy"); !strings.Contains(h, "default-src 'none'") || strings.Contains(h, "script-src") {
+		h := resp.Header.Get("Content-Security-Policy")
+		if !strings.Contains(h, "default-src 'none'") || strings.Contains(h, "script-src") {
 			t.Errorf("the page's policy: %s", h)
 		}
 	}

@@ -19,7 +19,8 @@ const (
 // The OpenAPI document must be enough to write a working client.
 func TestGeneratedClient(t *testing.T) {
 	prereq.SkipInQuickTier(t, "oapi-codegen, which it downloads")
-	r, dir := servertest.New(t), t.TempDir()
+	r := servertest.New(t)
+	dir := t.TempDir()
 	f, _ := holdMeetingWithSecrets(t, r)
 	s := newOtherSystem(f.secretary, "a")
 	err := errors.Join(os.CopyFS(dir, os.DirFS("testdata/generatedclient")),

@@ -241,7 +241,8 @@ func (s *testWebSocket) receive() (m protocol.Message) {
 		if m.Type != protocol.TypeEvents {
 			return m
 		}
-		s.unread, s.unreadStream = m.Events, m.Stream
+		s.unread = m.Events
+		s.unreadStream = m.Stream
 	}
 	e := s.unread[0]
 	s.unread = s.unread[1:]

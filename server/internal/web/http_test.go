@@ -128,7 +128,8 @@ func TestCookie(t *testing.T) {
 
 func TestManagePeople(t *testing.T) {
 	r := servertest.New(t)
-	admin, chair := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair)
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	chair := newSignedInDevice(t, r, servertest.Chair)
 	p := protocol.CreatePersonRequest{Person: roster.Person{ID: "binh", Kind: roster.KindPerson, Name: "Lê  Thanh Bình\u202e"}, PIN: "618203"}
 	chair.expectError("POST", "/v1/people", p, http.StatusForbidden, protocol.CodeNotAllowed)
 	var got roster.Person
@@ -139,7 +140,8 @@ func TestManagePeople(t *testing.T) {
 	}
 	p.Person.Name = "Another"
 	admin.expectError("POST", "/v1/people", p, http.StatusConflict, "id_already_used")
-	p.Person.ID, p.PIN = "cuong", "123456"
+	p.Person.ID = "cuong"
+	p.PIN = "123456"
 	admin.expectError("POST", "/v1/people", p, http.StatusUnprocessableEntity, protocol.CodeWeakPIN)
 	p.Person.ID = "a/b"
 	admin.expectError("POST", "/v1/people", p, http.StatusBadRequest, protocol.CodeInvalid)
@@ -180,7 +182,8 @@ func TestManagePeople(t *testing.T) {
 func TestRemovedPersonLosesAccessImmediately(t *testing.T) { // [G5]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	admin, delegate := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Delegate)
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: protocol.MeetingStream("m1")})
 	s.readUntil(protocol.TypeStream)
 	r.AccountStore().FailNext(engine.ErrStorageFull)
@@ -203,7 +206,8 @@ type deadlineRecorder struct {
 }
 
 func (w *deadlineRecorder) SetReadDeadline(at time.Time) error {
-	if w.isReadDeadlineRemoved = at.IsZero(); !at.IsZero() {
+	w.isReadDeadlineRemoved = at.IsZero()
+	if !at.IsZero() {
 		w.readDeadline = at
 	}
 	return nil
@@ -376,6 +380,7 @@ func TestRepeatedCommandIsIdempotent(t *testing.T) {
 	if first.Positions[0] != second.Positions[0] {
 		t.Errorf("%+v and then %+v", first, second)
 	}
-	req.Command, req.Body = "show-1", encodeCommand(t, meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: 1}})
+	req.Command = "show-1"
+	req.Body = encodeCommand(t, meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: 1}})
 	chair.expectError("POST", "/v1/meetings/m1/commands", req, http.StatusConflict, "bad_state")
 }

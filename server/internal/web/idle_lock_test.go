@@ -51,7 +51,8 @@ func TestLockedSessionIsRefusedOnEveryRoute(t *testing.T) { // [G35]
 	}
 	app.expectError("PUT", idleLockPath, protocol.IdleLockRequest{Seconds: 60}, http.StatusLocked, protocol.CodeSessionLocked)
 	app.expectError("POST", "/v1/sessions/current/unlock", protocol.UnlockRequest{PIN: ownPIN}, http.StatusUnauthorized, protocol.CodeWrongPIN)
-	if app.unlock(servertest.PIN); !app.isSignedIn() {
+	app.unlock(servertest.PIN)
+	if !app.isSignedIn() {
 		t.Error("the PIN does not unlock the session")
 	}
 	r.AdvanceClock(time.Hour)
@@ -70,27 +71,32 @@ func TestIdleDeadlineAndKeyOutlastARestart(t *testing.T) { // [G35]
 		r.Start()
 	}
 	app.postponeLock(24*time.Hour, "key")
-	if restartAfter(14 * time.Minute); !app.isSignedIn() {
+	restartAfter(14 * time.Minute)
+	if !app.isSignedIn() {
 		t.Error("the session is locked before its deadline")
 	}
-	if restartAfter(2 * time.Minute); app.isSignedIn() {
+	restartAfter(2 * time.Minute)
+	if app.isSignedIn() {
 		t.Error("the session is open for more than 15 minutes")
 	}
 	if app.postponeLock(time.Minute, "other") != http.StatusLocked || app.postponeLock(time.Minute, "key") != http.StatusNoContent || !app.isSignedIn() {
 		t.Error("only the app's key must lift the lock")
 	}
-	if r.AdvanceClock(2 * time.Minute); app.isSignedIn() {
+	r.AdvanceClock(2 * time.Minute)
+	if app.isSignedIn() {
 		t.Error("the key opens the session for longer than the app asked")
 	}
 }
 
 func TestCorrectingTheClockLiftsNoLock(t *testing.T) { // [G35]
 	r := servertest.New(t)
-	app, strict := newSignedInDevice(t, r, servertest.Chair), newStrictRoom(t, r, security.Level2)
+	app := newSignedInDevice(t, r, servertest.Chair)
+	strict := newStrictRoom(t, r, security.Level2)
 	app.postponeLock(time.Minute, "key")
 	r.AdvanceClock(time.Hour)
 	strict.admin.unlock(adminPassword)
-	if strict.admin.setClock(r.Now().Add(-time.Hour)); app.isSignedIn() {
+	strict.admin.setClock(r.Now().Add(-time.Hour))
+	if app.isSignedIn() {
 		t.Error("the session is open again")
 	}
 }
@@ -98,12 +104,14 @@ func TestCorrectingTheClockLiftsNoLock(t *testing.T) { // [G35]
 func TestSittingDoesNotLiftAnEarlierLock(t *testing.T) { // [G35]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	chair, absent := newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
+	chair := newSignedInDevice(t, r, servertest.Chair)
+	absent := newSignedInDevice(t, r, servertest.Delegate)
 	newStrictRoom(t, r, security.Level2)
 	r.AdvanceClock(10 * time.Minute)
 	chair.unlock(servertest.PIN)
 	chair.runCommand(testMeetingID, meeting.OpenSitting{})
-	if r.AdvanceClock(3 * time.Hour); !chair.isSignedIn() || absent.isSignedIn() {
+	r.AdvanceClock(3 * time.Hour)
+	if !chair.isSignedIn() || absent.isSignedIn() {
 		t.Errorf("in the sitting, the chair's session works: %t; the one that was locked before: %t", chair.isSignedIn(), absent.isSignedIn())
 	}
 }

@@ -90,7 +90,8 @@ func TestJoinPageOffersInstallerForEachDevice(t *testing.T) { // [J6]
 
 func TestInstallerUploadDownloadAndRemoval(t *testing.T) { // [J6]
 	r := servertest.New(t)
-	admin, visitor := uploadSampleInstallers(t, r), newNoScriptBrowser(t, r)
+	admin := uploadSampleInstallers(t, r)
+	visitor := newNoScriptBrowser(t, r)
 	status, page := admin.sendFiles("/installers", map[string][]byte{"broken.apk": []byte("<html>")})
 	if status != http.StatusUnprocessableEntity || !strings.Contains(page, "Không nhận broken.apk") {
 		t.Errorf("an invalid file: %d %s", status, page)
@@ -125,7 +126,8 @@ func TestInstallersSurviveRestore(t *testing.T) {
 func TestOnlyAllowedInstallersAreAccepted(t *testing.T) { // [J6]
 	const forged = "PK\x03\x04 spyware"
 	r := servertest.New(t)
-	admin, forgedHash := uploadSampleInstallers(t, r), fmt.Sprintf("%x", sha256.Sum256([]byte(forged)))
+	admin := uploadSampleInstallers(t, r)
+	forgedHash := fmt.Sprintf("%x", sha256.Sum256([]byte(forged)))
 	status, page := admin.sendFiles("/installers", map[string][]byte{"phonghop-android.apk": []byte(forged)})
 	if status != http.StatusUnprocessableEntity || !strings.Contains(page, forgedHash) {
 		t.Errorf("a forged file: %d %s", status, page)

@@ -18,7 +18,8 @@ func (d *testDevice) replaceDocument(item meeting.ItemID, document meeting.Docum
 func TestMeetingListFindsWhatChangedSince(t *testing.T) { // [I6]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
-	s, chair := newOtherSystem(secretary, "a"), newSignedInDevice(t, r, servertest.Chair)
+	s := newOtherSystem(secretary, "a")
+	chair := newSignedInDevice(t, r, servertest.Chair)
 	run := func(d *testDevice, c meeting.Command) func() { return func() { d.runCommand(testMeetingID, c) } }
 	for _, step := range []struct {
 		name     string

@@ -105,7 +105,8 @@ func (s otherSystem) meetingIDs(query string) string {
 	var ids []string
 	for cursor := ""; ; {
 		var page api.MeetingPage
-		if status := s.callJSON("GET", "/api/v1/meetings?limit=2&cursor="+cursor+"&"+query, nil, &page); status != http.StatusOK || len(page.Meetings) > 2 {
+		status := s.callJSON("GET", "/api/v1/meetings?limit=2&cursor="+cursor+"&"+query, nil, &page)
+		if status != http.StatusOK || len(page.Meetings) > 2 {
 			s.t.Fatalf("%s: status %d, %d meetings", query, status, len(page.Meetings))
 		}
 		for _, m := range page.Meetings {
@@ -129,13 +130,15 @@ func sampleNewMeeting() api.NewMeeting {
 func TestOtherSystemPreparesAMeeting(t *testing.T) { // [I7] [I8] [I9]
 	r := servertest.New(t)
 	secretary := newSignedInDevice(t, r, servertest.Secretary)
-	s, other := newOtherSystem(secretary, "a"), newOtherSystem(secretary, "b")
+	s := newOtherSystem(secretary, "a")
+	other := newOtherSystem(secretary, "b")
 	created := s.create("lịch/11", sampleNewMeeting())
 	m := created.created
 	if m == nil || m.Status != "draft" || len(m.Participants) != 4 || m.Participants[3].Roles[0] != "guest" || len(m.Agenda) != 2 || m.Agenda[1].Parent != "budget" {
 		t.Fatalf("created: %s", created.body)
 	}
-	first, second := servertest.PDF("first", 2), servertest.PDF("second", 3)
+	first := servertest.PDF("first", 2)
+	second := servertest.PDF("second", 3)
 	for i, step := range []struct {
 		file            []byte
 		status, version int
@@ -156,7 +159,8 @@ func TestOtherSystemPreparesAMeeting(t *testing.T) { // [I7] [I8] [I9]
 	secretary.runCommand(m.ID, meeting.Publish{})
 	r.Stop()
 	r.Start()
-	if again := s.create("lịch/11", sampleNewMeeting()); again.ok == nil || again.ok.ID != m.ID || again.ok.Agenda[1].Title != "Phân bổ chi tiết" {
+	again := s.create("lịch/11", sampleNewMeeting())
+	if again.ok == nil || again.ok.ID != m.ID || again.ok.Agenda[1].Title != "Phân bổ chi tiết" {
 		t.Errorf("repeated after a restart: %d %s", again.status, again.body)
 	}
 	wantProblem(t, s.create("lịch/11", api.NewMeeting{Title: m.Title}).problem, protocol.CodeIdempotencyConflict, "")
@@ -209,7 +213,8 @@ func TestRepeatedRequestCompletesInterruptedMeeting(t *testing.T) { // [I8]
 		}
 		r.EventLog().FailNext(engine.ErrStorageFull)
 		wantProblem(t, s.create(key, sampleNewMeeting()).problem, protocol.CodeStorageFull, "")
-		if got := s.create(key, sampleNewMeeting()); got.created == nil || len(got.created.Participants) != 4 || len(got.created.Agenda) != 2 {
+		got := s.create(key, sampleNewMeeting())
+		if got.created == nil || len(got.created.Participants) != 4 || len(got.created.Agenda) != 2 {
 			t.Errorf("interrupted after %d commits: %s", commits, got.body)
 		}
 	}
@@ -222,13 +227,15 @@ func TestNewMeetingStartsFromABody(t *testing.T) { // [I8]
 	r := servertest.New(t)
 	change := org.Change{Units: []org.Unit{{ID: "office", Name: "Văn phòng"}},
 		Bodies: []org.Body{{ID: "committee", Name: "UBND xã", Unit: "office", Members: []org.Membership{{Person: servertest.Chair, Role: org.Chairman}}}}}
-	if err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, r.Services().Registry.NewOrgChange(change)); err != nil {
+	err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, r.Services().Registry.NewOrgChange(change))
+	if err != nil {
 		t.Fatal(err)
 	}
 	s := newOtherSystem(newSignedInDevice(t, r, servertest.Secretary), "a")
 	s.create("other", sampleNewMeeting())
 	got := s.create("1", api.NewMeeting{Title: "Họp", Body: "committee", Agenda: []api.NewAgendaItem{{ID: "1", Title: "Báo cáo", Reporter: servertest.Chair}}})
-	if m := got.created; m == nil || m.HostUnit != "office" || len(m.Participants) != 2 || !m.Participants[0].Member || s.meetingIDs("body=committee") != m.ID {
+	m := got.created
+	if m == nil || m.HostUnit != "office" || len(m.Participants) != 2 || !m.Participants[0].Member || s.meetingIDs("body=committee") != m.ID {
 		t.Errorf("created: %s", got.body)
 	}
 }
@@ -240,7 +247,8 @@ func TestWritesNeedTheOwnersPermissions(t *testing.T) { // [I7]
 	if err := r.Services().AddPerson(t.Context(), officer, servertest.PIN); err != nil {
 		t.Fatal(err)
 	}
-	s, file := newOtherSystem(newSignedInDevice(t, r, "officer"), "a"), servertest.PDF("a", 1)
+	s := newOtherSystem(newSignedInDevice(t, r, "officer"), "a")
+	file := servertest.PDF("a", 1)
 	wantProblem(t, s.put(testMeetingID, "open", file).problem, protocol.CodeAPIOwnerNotAllowed, "")
 	own := s.create("1", sampleNewMeeting()).created.ID
 	for _, route := range [][2]string{{"PUT", "/v1/people/officer/lock"}, {"DELETE", "/v1/people/officer"}} {
@@ -262,7 +270,8 @@ func TestMeetingListFiltersAndPages(t *testing.T) { // [I6]
 	secretary := newSignedInDevice(t, r, servertest.Secretary)
 	change := org.Change{Units: []org.Unit{{ID: "office", Name: "Văn phòng"}, {ID: "records", Parent: "office", Name: "Văn thư"}},
 		Positions: []org.Position{{Person: servertest.Delegate, Unit: "records"}}}
-	if err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, r.Services().Registry.NewOrgChange(change)); err != nil {
+	err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, r.Services().Registry.NewOrgChange(change))
+	if err != nil {
 		t.Fatal(err)
 	}
 	day := func(n int) time.Time { return r.Now().Truncate(time.Hour).AddDate(0, 0, n).UTC() }
@@ -309,7 +318,9 @@ const hidden = "BÍ MẬT"
 // minutes. It returns the hashes of the files that must stay hidden.
 func holdMeetingWithSecrets(t *testing.T, r *servertest.Room) (f *officialFixture, hiddenHashes []string) {
 	h := newVoteFixture(t, r, 1)
-	secretary, chair, socket := h.secretary, h.chair, h.chair.connect()
+	secretary := h.secretary
+	chair := h.chair
+	socket := h.chair.connect()
 	secretary.runCommand(testMeetingID, meeting.ChangeItem{ID: "closed", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: hidden}})
 	secretary.runCommand(testMeetingID, meeting.AddItem{ID: "closed-part", Parent: "closed", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: hidden}})
 	secretary.runCommand(testMeetingID, meeting.AddItem{ID: "wider", Parent: "closed", Wider: true, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Công khai"}})
@@ -360,7 +371,8 @@ func TestOtherSystemsSeeNothingRestricted(t *testing.T) { // [I5]
 	for _, path := range []string{"/api/v1/meetings", "/api/v1/tasks", "/api/v1/tasks?limit=1", base, base + "/documents", base + "/decisions"} {
 		resp := s.do("GET", path, nil, nil)
 		body, err := io.ReadAll(resp.Body)
-		if _ = resp.Body.Close(); err != nil || resp.StatusCode != http.StatusOK {
+		_ = resp.Body.Close()
+		if err != nil || resp.StatusCode != http.StatusOK {
 			t.Fatalf("%s: %d, %v", path, resp.StatusCode, err)
 		}
 		for _, secret := range append(slices.Clone(hiddenHashes), hidden, "nhan-su", `"parent"`, `"item":"closed`, `"id":"closed`, "next_cursor") {
@@ -381,13 +393,15 @@ func TestOtherSystemsSeeNothingRestricted(t *testing.T) { // [I5]
 		t.Errorf("agenda: %+v", agenda)
 	}
 	decisions := getAPI[api.DecisionList](s, "/meetings/"+testMeetingID+"/decisions")
-	if d := decisions.ok.Decisions; len(d) != 1 || d[0].Conclusion.Text != "Thống nhất" || len(d[0].Votes) != 1 || d[0].Votes[0].Options[0].Count != 1 ||
+	d := decisions.ok.Decisions
+	if len(d) != 1 || d[0].Conclusion.Text != "Thống nhất" || len(d[0].Votes) != 1 || d[0].Votes[0].Options[0].Count != 1 ||
 		strings.Contains(string(decisions.body), "vote.") { // an untranslated key
 		t.Errorf("decisions: %s", decisions.body)
 	}
 	for query, want := range map[string]int{"": 1, "meeting=m1&assignee=secretary&status=assigned": 1, "assignee=chair": 0, "status=confirmed": 0, "updated_since=2099-01-01T00:00:00Z": 0} {
 		var page api.TaskPage
-		if s.callJSON("GET", "/api/v1/tasks?"+query, nil, &page); len(page.Tasks) != want || want > 0 && page.Tasks[0].Due != "2040-01-31" {
+		s.callJSON("GET", "/api/v1/tasks?"+query, nil, &page)
+		if len(page.Tasks) != want || want > 0 && page.Tasks[0].Due != "2040-01-31" {
 			t.Errorf("tasks for %q: %+v", query, page)
 		}
 	}

@@ -96,7 +96,8 @@ func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 	}
 
 	d.callJSON("PUT", "/v1/people/delegate/contact", roster.Contact{Mail: "ngan.luu@hailam.gov.vn"}, nil)
-	if got = sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s3"}); formatDeliveryStates(got) != "chair:sent delegate:sent guest:" || len(r.SMTPServer.Messages()) != 2 {
+	got = sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s3"})
+	if formatDeliveryStates(got) != "chair:sent delegate:sent guest:" || len(r.SMTPServer.Messages()) != 2 {
 		t.Errorf("with the right address: %s", formatDeliveryStates(got))
 	}
 
@@ -106,7 +107,8 @@ func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 	if before.Due != 2 || !before.People[0].Outdated {
 		t.Errorf("after a change: %+v", before)
 	}
-	if got = sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s4"}); formatDeliveryStates(got) != "chair:sent guest: delegate:withdrawn" || got.Due != 0 {
+	got = sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s4"})
+	if formatDeliveryStates(got) != "chair:sent guest: delegate:withdrawn" || got.Due != 0 {
 		t.Errorf("after a change: %s, %d due", formatDeliveryStates(got), got.Due)
 	}
 	// The cancellation e-mail goes to the address that received the invitation, even if the mail server rejected the
@@ -115,7 +117,8 @@ func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 		s.RcptReplies = map[string]string{"tuong@hailam.gov.vn": "552 5.2.2 mailbox full"}
 	})
 	d.runCommand(testMeetingID, meeting.Describe{Description: descriptionWithStartHour(15)})
-	if got = sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s4a"}); formatDeliveryStates(got) != "chair:refusedmailbox_full guest: delegate:withdrawn" {
+	got = sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s4a"})
+	if formatDeliveryStates(got) != "chair:refusedmailbox_full guest: delegate:withdrawn" {
 		t.Errorf("to a full mailbox: %s", formatDeliveryStates(got))
 	}
 	r.SMTPServer.Set(func(s *smtptest.Server) { s.RcptReplies = nil })
@@ -264,7 +267,8 @@ func TestBookingsAreForThoseWhoPrepareMeetings(t *testing.T) { // [H14b]
 	d.runCommand("other", meeting.Create{Description: meeting.Description{Title: "Không có giờ"}})
 	d.runCommand("other", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
 	for who, title := range map[string]string{servertest.Secretary: "Phiên họp thường kỳ", servertest.Delegate: ""} {
-		if got := bookingsOf(who); len(got) != 1 || got[0].Title != title || !slices.Equal(got[0].Chairs, []roster.PersonID{servertest.Chair}) {
+		got := bookingsOf(who)
+		if len(got) != 1 || got[0].Title != title || !slices.Equal(got[0].Chairs, []roster.PersonID{servertest.Chair}) {
 			t.Errorf("%s gets %+v", who, got)
 		}
 	}

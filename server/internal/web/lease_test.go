@@ -16,7 +16,9 @@ type fakeLease struct {
 func (l *fakeLease) WaitUntilValid(context.Context) bool { return !l.expired }
 
 func TestLeaseExpiresDuringRequest(t *testing.T) {
-	lease, mux, w := &fakeLease{}, http.NewServeMux(), httptest.NewRecorder()
+	lease := &fakeLease{}
+	mux := http.NewServeMux()
+	w := httptest.NewRecorder()
 	mux.HandleFunc("GET /state", func(w http.ResponseWriter, _ *http.Request) {
 		lease.expired = true
 		_, _ = w.Write([]byte("stale"))

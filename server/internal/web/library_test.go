@@ -50,7 +50,8 @@ func (d *testDevice) expectShelfAccess(want bool, id, hash, content string) {
 func TestPrivateShelfIsHiddenFromAdministrators(t *testing.T) { // [C41a] [C41b]
 	r := servertest.New(t)
 	admin, _, _ := prepareMeeting(t, r)
-	owner, id := newSignedInDevice(t, r, servertest.Delegate), meeting.PrivateShelfID(servertest.Delegate)
+	owner := newSignedInDevice(t, r, servertest.Delegate)
+	id := meeting.PrivateShelfID(servertest.Delegate)
 	for _, purpose := range []meeting.Purpose{meeting.ForMeeting, meeting.ForLibrary, meeting.ForPrivateLibrary} {
 		admin.expectRefusal(id, createShelfCommand(purpose), http.StatusForbidden, protocol.CodeNotAllowed)
 	}
@@ -67,7 +68,8 @@ func TestPrivateShelfIsHiddenFromAdministrators(t *testing.T) { // [C41a] [C41b]
 		admin.expectError("GET", "/v1/meetings/"+id, nil, http.StatusNotFound, protocol.CodeNotFound)
 		admin.expectRefusal(id, meeting.TakeOver{}, http.StatusNotFound, protocol.CodeNotFound)
 		var list protocol.Meetings
-		if admin.callJSON("GET", "/v1/meetings", nil, &list); len(list.Meetings) != 1 || len(list.NonMeetings)+len(list.TakeoverCandidates) > 0 {
+		admin.callJSON("GET", "/v1/meetings", nil, &list)
+		if len(list.Meetings) != 1 || len(list.NonMeetings)+len(list.TakeoverCandidates) > 0 {
 			t.Errorf("the administrator's list: %+v", list)
 		}
 	}
@@ -75,7 +77,8 @@ func TestPrivateShelfIsHiddenFromAdministrators(t *testing.T) { // [C41a] [C41b]
 	for _, c := range routeCases {
 		if path, ok := strings.CutPrefix(c.route, "GET /v1/meetings/{meeting}"); ok {
 			path = strings.NewReplacer("{item}", "folder", "{hash}", hash, "{page}", "1", "{kind}", "minutes", "{", "", "}", "").Replace(path) + "?q=diary&width=200"
-			got, missing := admin.callJSON("GET", "/v1/meetings/"+id+path, nil, nil), admin.callJSON("GET", "/v1/meetings/missing"+path, nil, nil)
+			got := admin.callJSON("GET", "/v1/meetings/"+id+path, nil, nil)
+			missing := admin.callJSON("GET", "/v1/meetings/missing"+path, nil, nil)
 			if got != missing || got < 400 {
 				t.Errorf("%s: status %d, and %d for a meeting that does not exist", c.route, got, missing)
 			}
@@ -98,7 +101,8 @@ func TestSharedShelfFollowsAudiences(t *testing.T) { // [C18] [C41b] [H24a]
 	reader.expectShelfAccess(true, meeting.SharedShelfID, hash, "rules")
 	newSignedInDevice(t, r, servertest.Screen).expectError("GET", "/v1/meetings/library", nil, http.StatusNotFound, protocol.CodeNotFound)
 	var found protocol.MeetingSearchResponse
-	if reader.callJSON("GET", "/v1/search?q=rules", nil, &found); len(found.Meetings) > 0 {
+	reader.callJSON("GET", "/v1/search?q=rules", nil, &found)
+	if len(found.Meetings) > 0 {
 		t.Errorf("the shelf is listed as a meeting: %+v", found)
 	}
 	admin.runCommand(meeting.SharedShelfID, meeting.SetAudience{ID: "folder", Restricted: true})
@@ -111,7 +115,8 @@ func TestOnlyReadersCopyIssuedMinutesToTheirShelf(t *testing.T) { // [C18]
 	f := newOfficialFixture(t, servertest.New(t))
 	f.approve(minutesRef, 1)
 	attach := meeting.AttachDocument{Item: "folder", Document: "minutes", Name: "a.pdf", Hash: f.issue(minutesRef, 1).LatestFile().Hash, Source: f.meetingID}
-	guestShelf, memberShelf := meeting.PrivateShelfID(servertest.Guest), meeting.PrivateShelfID(servertest.Delegate)
+	guestShelf := meeting.PrivateShelfID(servertest.Guest)
+	memberShelf := meeting.PrivateShelfID(servertest.Delegate)
 	f.guest.fillShelf(guestShelf, meeting.ForPrivateLibrary, "guest")
 	f.guest.expectRefusal(guestShelf, attach, http.StatusNotFound, protocol.CodeNotFound)
 	f.delegate.fillShelf(memberShelf, meeting.ForPrivateLibrary, "member")
@@ -123,7 +128,8 @@ func TestNoteListHasOnlyOwnNotesOnReadableDocuments(t *testing.T) { // [H24b]
 	admin, _, _ := prepareMeeting(t, r)
 	admin.fillShelf(meeting.SharedShelfID, meeting.ForLibrary, "rules")
 	reader := newSignedInDevice(t, r, servertest.Delegate)
-	socket, stream := reader.connect(), protocol.PrivateStream(meeting.SharedShelfID)
+	socket := reader.connect()
+	stream := protocol.PrivateStream(meeting.SharedShelfID)
 	socket.sendCommand(stream, "c1", privateStrokeCommand(t, "folder", "file", "a", 3))
 	socket.sendCommand(stream, "c2", privateStrokeCommand(t, "folder", "file", "b", 3))
 	socket.sendCommand(stream, "c3", meeting.BookmarkPage{Item: "folder", PageRef: meeting.PageRef{Document: "file", Version: 1, Page: 1}, On: true})
@@ -149,7 +155,8 @@ func TestUploadsForAPrivateShelfHaveADailyLimit(t *testing.T) { // [C41c]
 	r := servertest.New(t)
 	owner := newSignedInDevice(t, r, servertest.Delegate)
 	owner.fillShelf(meeting.PrivateShelfID(servertest.Delegate), meeting.ForPrivateLibrary, "diary")
-	request, response := httptest.NewRequestWithContext(t.Context(), "POST", r.URL+"/v1/documents?name=a.pdf", bytes.NewReader(nil)), httptest.NewRecorder()
+	request := httptest.NewRequestWithContext(t.Context(), "POST", r.URL+"/v1/documents?name=a.pdf", bytes.NewReader(nil))
+	response := httptest.NewRecorder()
 	request.Header.Set("Authorization", "Bearer "+owner.token)
 	request.ContentLength = meeting.MaxPrivateShelfBytes // too much only together with the first file
 	r.Handler().ServeHTTP(response, request)

@@ -31,7 +31,8 @@ func TestMailSettingsApplyAtOnceAndSurviveRestart(t *testing.T) { // [H34b]
 	d.runCommand(testMeetingID, meeting.Publish{})
 	d.expectError("POST", "/v1/mail/test", protocol.MailTest{To: "an@hailam.gov.vn"}, http.StatusConflict, string(meeting.BadState))
 	d.callJSON("PUT", "/v1/mail", settings, nil)
-	if got := sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s1"}); formatDeliveryStates(got) != "chair:sent delegate:sent guest:" {
+	got := sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s1"})
+	if formatDeliveryStates(got) != "chair:sent delegate:sent guest:" {
 		t.Errorf("invitations: %s", formatDeliveryStates(got))
 	}
 	r.Stop()
@@ -40,12 +41,14 @@ func TestMailSettingsApplyAtOnceAndSurviveRestart(t *testing.T) { // [H34b]
 	var result protocol.MailTestResult
 	status := d.callJSON("POST", "/v1/mail/test", protocol.MailTest{To: "an@hailam.gov.vn"}, &result)
 	sent := r.SMTPServer.Messages()
-	if last := sent[len(sent)-1]; status != http.StatusOK || result.Code != "" || last.To != "an@hailam.gov.vn" || !strings.Contains(last.Header.Get("From"), settings.From) {
+	last := sent[len(sent)-1]
+	if status != http.StatusOK || result.Code != "" || last.To != "an@hailam.gov.vn" || !strings.Contains(last.Header.Get("From"), settings.From) {
 		t.Errorf("test message: %d, %+v, %+v", status, result, last)
 	}
 	var after protocol.Invitations
 	d.callJSON("PUT", "/v1/mail", protocol.MailSettings{}, nil)
-	if d.callJSON("GET", invitationsPath, nil, &after); after.Mail {
+	d.callJSON("GET", invitationsPath, nil, &after)
+	if after.Mail {
 		t.Error("e-mail was not turned off")
 	}
 }
@@ -59,7 +62,8 @@ func TestMailPasswordStaysOnServer(t *testing.T) { // [H34b]
 	settings.Password = "secret"
 	var saved, read protocol.MailSettings
 	d.callJSON("PUT", "/v1/mail", settings, &saved)
-	if d.callJSON("GET", "/v1/mail", nil, &read); saved.User == "" || saved.Password != "" || read != saved {
+	d.callJSON("GET", "/v1/mail", nil, &read)
+	if saved.User == "" || saved.Password != "" || read != saved {
 		t.Errorf("saved %+v, read %+v", saved, read)
 	}
 	if status := d.callJSON("PUT", "/v1/mail", read, nil); status != http.StatusOK {
@@ -69,7 +73,10 @@ func TestMailPasswordStaysOnServer(t *testing.T) { // [H34b]
 		func(s *protocol.MailSettings) { s.Host = "other.example.vn" }, // would get the stored password
 		func(s *protocol.MailSettings) { s.Port++ },
 		func(s *protocol.MailSettings) { s.Host, s.Password = "smtp://mail.example.vn", "1" },
-		func(s *protocol.MailSettings) { s.Port, s.Password = 0, "1" },
+		func(s *protocol.MailSettings) {
+			s.Port = 0
+			s.Password = "1"
+		},
 		func(s *protocol.MailSettings) { s.From = "Văn phòng" },
 		func(s *protocol.MailSettings) { s.Greeting = "localhost" },
 		func(s *protocol.MailSettings) { s.Certificate = "00" },
@@ -84,7 +91,8 @@ func TestMailPasswordStaysOnServer(t *testing.T) { // [H34b]
 func TestConfiguredMailServerCannotBeChanged(t *testing.T) { // [H34b]
 	d := newSignedInDevice(t, servertest.New(t), servertest.Secretary)
 	var got protocol.MailSettings
-	if d.callJSON("GET", "/v1/mail", nil, &got); !got.Fixed || got.Host != "mail.test" {
+	d.callJSON("GET", "/v1/mail", nil, &got)
+	if !got.Fixed || got.Host != "mail.test" {
 		t.Errorf("%+v", got)
 	}
 	d.expectError("PUT", "/v1/mail", protocol.MailSettings{}, http.StatusConflict, string(meeting.BadState))

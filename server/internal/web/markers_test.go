@@ -74,7 +74,8 @@ type markerSweep struct {
 func newMarkerSweep(t *testing.T) *markerSweep {
 	s := &markerSweep{roleFixture: newRoleFixture(t), t: t, found: map[string]bool{}, texts: map[string]string{}}
 	s.addAccounts()
-	secretary, delegate := s.devices[servertest.Secretary], s.devices[servertest.Delegate]
+	secretary := s.devices[servertest.Secretary]
+	delegate := s.devices[servertest.Delegate]
 	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: outsider, Member: true}})
 	secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "open", Audience: []meeting.PersonID{servertest.Guest, outsider}})
 	secretary.runCommand(testMeetingID, meeting.AddItem{ID: "other", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Khác"}})
@@ -102,7 +103,8 @@ func newMarkerSweep(t *testing.T) *markerSweep {
 }
 
 func (s *markerSweep) addAnsweredPoll() {
-	chair, delegate := s.devices[servertest.Chair], s.devices[servertest.Delegate]
+	chair := s.devices[servertest.Chair]
+	delegate := s.devices[servertest.Delegate]
 	(&officialFixture{secretary: s.devices[servertest.Secretary]}).draftPoll("poll")
 	chair.runCommand("poll", meeting.SendConsultation{Submission: 1})
 	file := secretariat.AnswerFile{File: official.File{Hash: delegate.upload("a.pdf", servertest.PDF(marked("answer"), 2)).Hash}, Name: "a.pdf"}
@@ -234,7 +236,8 @@ func TestMarkerWordsReachOnlyTheirReaders(t *testing.T) { // [A1] [A3] [A4] [C41
 			s.advanceMeetingToPhase(meeting.Closed)
 		}
 		for _, role := range slices.Sorted(maps.Keys(s.devices)) {
-			if s.sweepRoutes(role); role != removedPerson && role != anonymousRole {
+			s.sweepRoutes(role)
+			if role != removedPerson && role != anonymousRole {
 				s.sweepExports(role)
 				s.sweepStreams(role)
 			}

@@ -29,10 +29,12 @@ func TestExportsHoldTheAdoptedVersion(t *testing.T) { // [Q21]
 		return hash
 	}
 	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
-	plan.Question, plan.About.Document = "Thông qua toàn văn", "d1"
+	plan.Question = "Thông qua toàn văn"
+	plan.About.Document = "d1"
 	h.secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: "open", Vote: "v", Plan: plan})
 	replace("amended")
-	plan.Kind, plan.Question = meeting.Amendment, "Sửa Điều 1"
+	plan.Kind = meeting.Amendment
+	plan.Question = "Sửa Điều 1"
 	h.secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: "open", Vote: "a", Plan: plan})
 	h.chair.runCommand(testMeetingID, meeting.EnterManualTally{Item: "open", Vote: "a", Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3}})
 	h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "a"})
@@ -67,7 +69,8 @@ func TestAnnulledSecretVoteCanStillBeVerified(t *testing.T) { // [Q20]
 
 func TestApprovedNoticeKeepsItsTasks(t *testing.T) { // [H31] [Z8]
 	f := newOfficialFixture(t, servertest.New(t))
-	socket, sent := f.chair.connect(), 0
+	socket := f.chair.connect()
+	sent := 0
 	send := func(commands ...task.Command) {
 		for _, c := range commands {
 			sent++
@@ -80,7 +83,8 @@ func TestApprovedNoticeKeepsItsTasks(t *testing.T) { // [H31] [Z8]
 		return task.Assign{Ref: task.Ref{Task: id}, Description: "Việc " + string(id), Due: "2040-01-31",
 			Assignee: task.Party{Person: servertest.Secretary}, Source: task.Source{Meeting: testMeetingID, Item: item}}
 	}
-	public, mistake := assign("public", "open"), assign("mistake", "open")
+	public := assign("public", "open")
+	mistake := assign("mistake", "open")
 	send(public, mistake, assign("restricted", "closed"), task.Withdraw{Ref: mistake.Ref, Text: "Nhầm"}, task.SetDue{Ref: public.Ref, Due: "2040-02-15"})
 	wantTexts(t, f.chair.wordText(t, "/v1/tasks?format=docx"), "Việc public", "!Việc restricted", "không gồm 1 việc")
 	ref := meeting.OfficialRef{Type: official.Notice}

@@ -105,7 +105,8 @@ func TestReadingWithoutScripts(t *testing.T) {
 	if strings.Contains(page, `?person=`+servertest.Screen+`"`) {
 		t.Error("sign-in page lists the projector")
 	}
-	if status, page = b.send("/read/sign-in", url.Values{"person": {servertest.Delegate}, "pin": {"000000"}}, b.baseURL); status != http.StatusUnauthorized ||
+	status, page = b.send("/read/sign-in", url.Values{"person": {servertest.Delegate}, "pin": {"000000"}}, b.baseURL)
+	if status != http.StatusUnauthorized ||
 		!strings.Contains(page, `role="alert"`) || !strings.Contains(page, `name="person" value="delegate"`) {
 		t.Errorf("a wrong PIN: %d %s", status, page)
 	}
@@ -131,7 +132,8 @@ func TestReadingWithoutScripts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _ = resp.Body.Close(); resp.StatusCode != http.StatusOK || !strings.HasPrefix(resp.Header.Get("Content-Type"), "image/") {
+	_ = resp.Body.Close()
+	if resp.StatusCode != http.StatusOK || !strings.HasPrefix(resp.Header.Get("Content-Type"), "image/") {
 		t.Errorf("the picture: %d %s", resp.StatusCode, resp.Header.Get("Content-Type"))
 	}
 	for address, want := range map[string]string{"?page=99": "20/20", "?page=-5": "1/20", "?page=x": "1/20", "": "1/20"} {
@@ -142,7 +144,8 @@ func TestReadingWithoutScripts(t *testing.T) {
 	if status, _ := b.send("/read/sign-out", nil, b.baseURL); status != http.StatusOK {
 		t.Errorf("sign out: %d", status)
 	}
-	if _, page = b.open("/read/" + testMeetingID); !strings.Contains(page, `action="/read/sign-in"`) {
+	_, page = b.open("/read/" + testMeetingID)
+	if !strings.Contains(page, `action="/read/sign-in"`) {
 		t.Error("still signed in after signing out")
 	}
 	if last := newSignedInDevice(t, r, servertest.Secretary).listSignIns("person=delegate")[0]; last.What != protocol.SignedOut {
@@ -164,7 +167,8 @@ func TestNoScriptPagesHideRestrictedItems(t *testing.T) {
 	}
 	b.signIn(servertest.Delegate)
 	for _, path := range []string{base, base + "/closed/" + closed, base + "/open/" + closed} {
-		if status, page := b.open(path); strings.Contains(page, "Nhân sự") || strings.Contains(page, "Tờ trình") || status == http.StatusOK && path != base {
+		status, page := b.open(path)
+		if strings.Contains(page, "Nhân sự") || strings.Contains(page, "Tờ trình") || status == http.StatusOK && path != base {
 			t.Errorf("%s: %d shows a restricted item to a delegate", path, status)
 		}
 	}
@@ -198,7 +202,8 @@ func TestNoScriptReaderChecksInDuringAVote(t *testing.T) { // [C20]
 	h := newVoteFixture(t, r, 1)
 	h.openVote("v", poll.NamesShownLive)
 	h.members[0].runCommand(testMeetingID, meeting.RecordPresence{As: attendance.Left})
-	b, path := newNoScriptBrowser(t, r), "/read/"+testMeetingID
+	b := newNoScriptBrowser(t, r)
+	path := "/read/" + testMeetingID
 	b.signIn("voter-00")
 	if _, page := b.open(path + "/now"); !strings.Contains(page, path+"/check-in?sitting=1") || !strings.Contains(page, `role="alert"`) {
 		t.Fatalf("no request to check in: %s", page)
@@ -212,7 +217,8 @@ func TestNoScriptFormsRejectCrossSite(t *testing.T) {
 	b := newNoScriptBrowser(t, r)
 	for _, origin := range []string{"https://evil.example", "null", "http://" + strings.TrimPrefix(r.URL, "https://") + "0"} {
 		for _, path := range []string{"/read/sign-in", "/read/sign-out"} {
-			if status, _ := b.send(path, url.Values{"person": {servertest.Delegate}, "pin": {servertest.PIN}}, origin); status != http.StatusForbidden {
+			status, _ := b.send(path, url.Values{"person": {servertest.Delegate}, "pin": {servertest.PIN}}, origin)
+			if status != http.StatusForbidden {
 				t.Errorf("%s from %s: %d", path, origin, status)
 			}
 		}
@@ -234,7 +240,8 @@ func TestPagesHaveStrictCSP(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			page, policy := string(data), resp.Header.Get("Content-Security-Policy")
+			page := string(data)
+			policy := resp.Header.Get("Content-Security-Policy")
 			style := regexp.MustCompile(`(?s)<style>(.*?)</style>`).FindStringSubmatch(page)
 			if style == nil {
 				t.Fatalf("%s has no style: %s", path, page)

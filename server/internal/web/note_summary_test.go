@@ -40,8 +40,10 @@ func TestNoteSummaryObeysHandlingRules(t *testing.T) { // [H24b]
 		t.Run(name, func(t *testing.T) {
 			r := servertest.New(t)
 			secretary, _, _ := prepareMeeting(t, r)
-			hash, reader := secretary.attachMarked(meeting.Handling{}), newSignedInDevice(t, r, servertest.Delegate)
-			socket, stream := reader.connect(), protocol.PrivateStream(testMeetingID)
+			hash := secretary.attachMarked(meeting.Handling{})
+			reader := newSignedInDevice(t, r, servertest.Delegate)
+			socket := reader.connect()
+			stream := protocol.PrivateStream(testMeetingID)
 			for _, tool := range []ink.Tool{ink.TextHighlight, ink.Rect} {
 				s := ink.Stroke{ID: string(tool), Page: 1, Version: 1, Tool: tool}
 				s.Ink, _ = ink.Box{MinX: 72, MinY: 72, MaxX: 172, MaxY: 84}.Pack()
@@ -51,7 +53,8 @@ func TestNoteSummaryObeysHandlingRules(t *testing.T) { // [H24b]
 			socket.sendCommand(stream, "speech", meeting.SetSpeakingNote{Item: "open", Text: speech + "\nភាសាខ្មែរ 😀 " + strings.Repeat("W", 99)})
 			c.change(secretary, hash)
 			path := protocol.GetNoteSummary.At(testMeetingID).Path
-			own, others := pdfText(t, "notes "+name, reader.getPDF(path)), pdfText(t, "no notes", secretary.getPDF(path))
+			own := pdfText(t, "notes "+name, reader.getPDF(path))
+			others := pdfText(t, "no notes", secretary.getPDF(path))
 			for _, text := range []string{quote, note, speech} {
 				if strings.Contains(own, text) != slices.Contains(c.want, text) || strings.Contains(others, text) {
 					t.Errorf("%q is wrong in %q or %q", text, own, others)

@@ -55,14 +55,16 @@ func TestNotesSyncAcrossDevices(t *testing.T) { // [W7]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
 	d := newSignedInDevice(t, r, servertest.Delegate)
-	first, second := d.connect(protocol.Position{Stream: notesStream}), d.connect(protocol.Position{Stream: notesStream})
+	first := d.connect(protocol.Position{Stream: notesStream})
+	second := d.connect(protocol.Position{Stream: notesStream})
 	decodeNotesFromMessage(t, first.readUntil(protocol.TypeStream))
 	at := second.readUntil(protocol.TypeStream)
 	done := first.sendCommand(notesStream, "k1", privateStrokeCommand(t, "open", "d1", "s1", 2))
 	if len(done.PositionsAfterCommand) != 1 || done.PositionsAfterCommand[0].Stream != notesStream || done.PositionsAfterCommand[0].Seq != 1 {
 		t.Fatalf("%+v", done)
 	}
-	if e := second.readUntil(protocol.TypeEvent); e.Stream != notesStream || e.Seq != 1 || e.By != servertest.Delegate || !strings.Contains(string(e.Body), "bí mật s1") {
+	e := second.readUntil(protocol.TypeEvent)
+	if e.Stream != notesStream || e.Seq != 1 || e.By != servertest.Delegate || !strings.Contains(string(e.Body), "bí mật s1") {
 		t.Errorf("%+v", e)
 	}
 	first.sendCommand(notesStream, "k2", privateStrokeCommand(t, "open", "d1", "s2", 2))
@@ -77,7 +79,8 @@ func TestNotesSyncAcrossDevices(t *testing.T) { // [W7]
 		t.Errorf("the same stroke from another device: %+v", done)
 	}
 	fresh := d.connect(protocol.Position{Stream: notesStream})
-	if s := decodeNotesFromMessage(t, fresh.readUntil(protocol.TypeStream)); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
+	s := decodeNotesFromMessage(t, fresh.readUntil(protocol.TypeStream))
+	if s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
 		t.Errorf("%v", s.LayerIDs())
 	}
 }
@@ -174,7 +177,8 @@ func TestRemovedParticipantKeepsNotes(t *testing.T) {
 	}
 	s.send(protocol.Message{Type: protocol.TypeUnsubscribe, StreamPositions: []protocol.Position{{Stream: notesStream}}})
 	for n := range 3 {
-		if m := s.sendCommand(notesStream, fmt.Sprint("late", n), privateStrokeCommand(t, "open", "d1", fmt.Sprint("late", n), 2)); m.Type != protocol.TypeCommandDone {
+		m := s.sendCommand(notesStream, fmt.Sprint("late", n), privateStrokeCommand(t, "open", "d1", fmt.Sprint("late", n), 2))
+		if m.Type != protocol.TypeCommandDone {
 			t.Errorf("%+v", m)
 		}
 	}
@@ -200,9 +204,11 @@ func TestOnlyPrivateNotesHaveAMarginAndBlankPages(t *testing.T) { // [W3a]
 		"too-far-down":  {ink.Line, 500, 8600, false, false},
 	} {
 		add := privateStrokeCommand(t, "open", "d1", id, 1)
-		add.Stroke.Tool, add.Stroke.Text = c.tool, ""
+		add.Stroke.Tool = c.tool
+		add.Stroke.Text = ""
 		add.Stroke.Ink, _ = ink.Box{MaxX: c.x, MaxY: c.y}.Pack()
-		private, shared := s.sendCommand(notesStream, "p-"+id, add), s.sendCommand("meeting/"+testMeetingID, "s-"+id, add)
+		private := s.sendCommand(notesStream, "p-"+id, add)
+		shared := s.sendCommand("meeting/"+testMeetingID, "s-"+id, add)
 		if (private.Code == "") != c.private || (shared.Code == "") != c.shared {
 			t.Errorf("%s: private %q, shared %q", id, private.Code, shared.Code)
 		}

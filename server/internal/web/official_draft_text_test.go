@@ -65,7 +65,9 @@ func (e *reportEditor) exportedXML() string {
 // in the document. [H36]
 func TestEditGeneratedDocument(t *testing.T) {
 	r := servertest.New(t)
-	d, other, chair := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Chair)
+	d := newSignedInDevice(t, r, servertest.Secretary)
+	other := newSignedInDevice(t, r, servertest.Delegate)
+	chair := newSignedInDevice(t, r, servertest.Chair)
 	d.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 1"}})
 	d.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}})
 	d.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
@@ -95,13 +97,16 @@ func TestEditGeneratedDocument(t *testing.T) {
 	if p := second.passage(place); p.Text != "Địa điểm: Phòng khánh tiết." || p.By != "Trần Thu Vân" || p.At.IsZero() || p.SourceChanged {
 		t.Errorf("the other secretary has %+v", p)
 	}
-	if a, b := second.write(room, "Thống nhất."), second.write(protocol.AppendedPassageID(heading), "Đoạn thêm."); a != http.StatusOK || b != http.StatusOK {
+	a := second.write(room, "Thống nhất.")
+	b := second.write(protocol.AppendedPassageID(heading), "Đoạn thêm.")
+	if a != http.StatusOK || b != http.StatusOK {
 		t.Errorf("written and added: %d, %d", a, b)
 	}
 	if status := second.write("item a/nothing.0", "x"); status != http.StatusNotFound {
 		t.Errorf("unknown passage: status = %d, want 404", status)
 	}
-	if text := first.exportedXML(); !strings.Contains(text, "Phòng khánh tiết") || strings.Contains(text, "Phòng số 1") || !strings.Contains(text, "Thống nhất.") || !strings.Contains(text, "Đoạn thêm.") {
+	text := first.exportedXML()
+	if !strings.Contains(text, "Phòng khánh tiết") || strings.Contains(text, "Phòng số 1") || !strings.Contains(text, "Thống nhất.") || !strings.Contains(text, "Đoạn thêm.") {
 		t.Error("exported file does not match the edits")
 	}
 	// When the meeting changes, unedited passages are updated and edited ones are flagged.
@@ -110,19 +115,22 @@ func TestEditGeneratedDocument(t *testing.T) {
 	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "a", To: meeting.Done})
 	d.runCommand(testMeetingID, meeting.Describe{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 2"}})
 	first.load()
-	if p := first.passage(place); !p.SourceChanged || p.GeneratedText != "Địa điểm: Phòng số 2." || p.Text != "Địa điểm: Phòng khánh tiết." {
+	p := first.passage(place)
+	if !p.SourceChanged || p.GeneratedText != "Địa điểm: Phòng số 2." || p.Text != "Địa điểm: Phòng khánh tiết." {
 		t.Errorf("the changed place: %+v", p)
 	}
 	if first.passage(heading).Text != "Nội dung 1. Báo cáo quý IV" || first.passage(own).Text != "Đoạn thêm." || len(first.current.PassagesWithDeletedSource) != 1 || first.current.PassagesWithDeletedSource[0].Text != "Thống nhất." {
 		t.Errorf("after the meeting went on: %+v", first.current)
 	}
 	var next protocol.OfficialText
-	if status := d.callJSON("PUT", first.path, protocol.PassageChange{ID: place, ETag: first.passage(place).ETag, Undo: true}, &next); status != http.StatusOK {
+	status := d.callJSON("PUT", first.path, protocol.PassageChange{ID: place, ETag: first.passage(place).ETag, Undo: true}, &next)
+	if status != http.StatusOK {
 		t.Errorf("undo: status = %d, want 200", status)
 	}
 	next = protocol.OfficialText{}
 	d.callJSON("PUT", first.path, protocol.PassageChange{ID: room, Undo: true}, &next)
-	if first.current = next; first.passage(place).Text != "Địa điểm: Phòng số 2." || len(next.PassagesWithDeletedSource) > 0 {
+	first.current = next
+	if first.passage(place).Text != "Địa điểm: Phòng số 2." || len(next.PassagesWithDeletedSource) > 0 {
 		t.Errorf("taken back: %+v", next)
 	}
 	chair.expectError("PUT", first.path, protocol.PassageChange{ID: place, ETag: first.passage(place).ETag, Text: "x"}, http.StatusForbidden, protocol.CodeNotAllowed)

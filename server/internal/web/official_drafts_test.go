@@ -108,11 +108,13 @@ func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 	if status, text := saveTemplate("{{số}} {{tới dự}}"); status != http.StatusBadRequest || !strings.Contains(text, `"template: {{tới dự}}"`) {
 		t.Errorf("a file with a field of the invitation: %d, %s", status, text)
 	}
-	if _, text := d.readResponse("PUT", "/v1/templates/minutes?name=x.doc", strings.NewReader(`{\rtf1 x}`)); !strings.Contains(text, "libreoffice_missing") {
+	_, text := d.readResponse("PUT", "/v1/templates/minutes?name=x.doc", strings.NewReader(`{\rtf1 x}`))
+	if !strings.Contains(text, "libreoffice_missing") {
 		t.Errorf("a .doc file on a server without LibreOffice: %s", text)
 	}
 	var all protocol.OfficialTemplates
-	if d.callJSON("GET", "/v1/templates", nil, &all); len(all.Templates) != 1 || all.Templates[0].ReportKind != protocol.DraftMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].UploaderName == "" {
+	d.callJSON("GET", "/v1/templates", nil, &all)
+	if len(all.Templates) != 1 || all.Templates[0].ReportKind != protocol.DraftMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].UploaderName == "" {
 		t.Errorf("the templates: %+v", all)
 	}
 	status, data := d.readResponse("GET", path+"minutes.docx?custom_template", nil)

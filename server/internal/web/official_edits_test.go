@@ -26,7 +26,8 @@ func (e *reportEditor) mustWrite(id, text string) {
 // public documents and from other users. They reappear when the item becomes public again.
 func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 	r := servertest.New(t)
-	d, other := setUpInvitations(t, r), newSignedInDevice(t, r, servertest.Delegate)
+	d := setUpInvitations(t, r)
+	other := newSignedInDevice(t, r, servertest.Delegate)
 	d.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
 	d.runCommand(testMeetingID, meeting.Publish{})
 	invitation := newEditor(d, "invitation")
@@ -77,7 +78,8 @@ func TestEditFollowsMovedParagraph(t *testing.T) {
 
 func TestChairAndSecretaryReadTheSameMinutes(t *testing.T) {
 	r := servertest.New(t)
-	d, chair := setUpInvitations(t, r), newSignedInDevice(t, r, servertest.Chair)
+	d := setUpInvitations(t, r)
+	chair := newSignedInDevice(t, r, servertest.Chair)
 	d.runCommand(testMeetingID, meeting.Publish{})
 	chair.runCommand(testMeetingID, meeting.OpenSitting{})
 	d.runCommand(testMeetingID, meeting.TakeNote{Item: "a", Note: "n1", Text: "Hỏi về kinh phí"})

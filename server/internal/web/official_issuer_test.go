@@ -34,7 +34,8 @@ func (f *officialFixture) configure(ref meeting.OfficialRef, settings official.S
 // without a text (i1) and a draft (i2). Only i1 has a conclusion, which is not approved.
 func (f officialFixture) withSession(body org.BodyID, chair *testDevice) (session *officialFixture, draft []byte) {
 	id := string(body)
-	f.meetingID, f.chair = id, chair
+	f.meetingID = id
+	f.chair = chair
 	var pdf bytes.Buffer
 	if err := (decree30.Document{Kind: "NGHỊ QUYẾT", Subject: []string{id}}).PDF(&pdf); err != nil {
 		f.t.Fatal(err)
@@ -50,7 +51,8 @@ func (f officialFixture) withSession(body org.BodyID, chair *testDevice) (sessio
 	for n, question := range []string{"Thông qua chương trình kỳ họp", "Thông qua dự toán ngân sách năm 2027", "Thông qua dự thảo"} {
 		item := meeting.ItemID(fmt.Sprint("i", n))
 		plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
-		plan.Question, plan.AutoClose = question, false
+		plan.Question = question
+		plan.AutoClose = false
 		switch n {
 		case 0:
 			plan.Kind = meeting.Procedural
@@ -122,7 +124,8 @@ func TestSignerAndRecipientNeedNotTakePart(t *testing.T) { // [O7] [O9]
 	f.configure(minutesRef, official.Settings{Issuing: signedBy(servertest.Delegate, org.Recipient{Person: servertest.Guest})})
 	f.wantReaders(minutesRef, f.approve(minutesRef, 1).File.Hash, "chair delegate secretary")
 	var list protocol.Meetings
-	if f.delegate.callJSON("GET", "/v1/meetings", nil, &list); len(list.Received) != 1 || list.Received[0].Official[0].Step != official.StepSign {
+	f.delegate.callJSON("GET", "/v1/meetings", nil, &list)
+	if len(list.Received) != 1 || list.Received[0].Official[0].Step != official.StepSign {
 		t.Errorf("the signer is not asked: %+v", list.Received)
 	}
 	f.wantSigned("the signer", f.signWithKey(f.delegate, official.ChairSigner, key), "", "chair")

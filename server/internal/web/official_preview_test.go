@@ -39,7 +39,8 @@ func TestOnlyASecretaryOfTheDocumentGetsItsDraftPages(t *testing.T) { // [O18]
 func TestSecretaryOutsideTheAudienceGetsNoDraftPageOfARestrictedItem(t *testing.T) { // [O18]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
-	f, other := &officialFixture{t: t, meetingID: testMeetingID}, newSignedInDevice(t, r, servertest.Delegate)
+	f := &officialFixture{t: t, meetingID: testMeetingID}
+	other := newSignedInDevice(t, r, servertest.Delegate)
 	participant := meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}
 	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: participant})
 	newSignedInDevice(t, r, servertest.Chair).runCommand(testMeetingID, meeting.OpenSitting{})
@@ -56,7 +57,8 @@ func TestDraftPagesShowAnOwnText(t *testing.T) { // [O18]
 	settings := official.Settings{Source: official.File{Hash: own.Hash}}
 	f.secretary.expectStatus("PUT", f.path(minutesRef, "/settings"), protocol.ConfigureOfficial{Version: 1, Settings: settings}, http.StatusOK)
 	for query, hasImage := range map[string]bool{"&page=3&width=440": true, "&page=4&width=440": false} {
-		if got, status := f.draftPage(f.secretary, minutesRef, query); status != http.StatusOK || got.Pages != 3 || len(got.Image) > 0 != hasImage {
+		got, status := f.draftPage(f.secretary, minutesRef, query)
+		if status != http.StatusOK || got.Pages != 3 || len(got.Image) > 0 != hasImage {
 			t.Errorf("%s: status %d, %d pages, %d bytes", query, status, got.Pages, len(got.Image))
 		}
 	}

@@ -64,7 +64,8 @@ func TestFrozenFilesStateNothingFalseOrPrivate(t *testing.T) { // [O2] [O5]
 		t.Errorf("the excuse or the recorded place is missing: %v", text)
 	}
 	f.secretary.runCommand(testMeetingID, meeting.CorrectOfficial{OfficialRef: minutesRef, Version: 1, Reason: "Ghi nhầm"})
-	if got := pdfText(t, "correction", f.read(f.delegate, minutesRef, f.issue(minutesRef, 2).File.Hash)); !strings.Contains(got, "(Thay thế Biên bản số 01/BB-UBND ngày ") {
+	got := pdfText(t, "correction", f.read(f.delegate, minutesRef, f.issue(minutesRef, 2).File.Hash))
+	if !strings.Contains(got, "(Thay thế Biên bản số 01/BB-UBND ngày ") {
 		t.Errorf("the correction does not name the old version: %s", got)
 	}
 	old := f.status(f.delegate, minutesRef).Document.Versions[0]
@@ -83,7 +84,8 @@ func TestInviteesReadTheInvitation(t *testing.T) { // [O9]
 		data, _ := io.ReadAll(resp.Body)
 		return data
 	}
-	if want := download(f.secretary); !bytes.HasPrefix(want, []byte("%PDF")) || !bytes.Equal(download(f.guest), want) || !bytes.Equal(download(f.delegate), want) {
+	want := download(f.secretary)
+	if !bytes.HasPrefix(want, []byte("%PDF")) || !bytes.Equal(download(f.guest), want) || !bytes.Equal(download(f.delegate), want) {
 		t.Error("the invitees do not get the secretary's invitation")
 	}
 	newSignedInDevice(t, f.room, servertest.Screen).expectError("GET", path, nil, 403, "not_allowed")
@@ -93,7 +95,8 @@ func TestInviteesReadTheInvitation(t *testing.T) { // [O9]
 
 func (f *officialFixture) setAddresses() {
 	for _, id := range []string{servertest.Chair, servertest.Delegate, servertest.Guest} {
-		if code := f.secretary.callJSON("PUT", "/v1/people/"+id+"/contact", roster.Contact{Mail: id + "@hailam.gov.vn"}, nil); code != http.StatusOK {
+		code := f.secretary.callJSON("PUT", "/v1/people/"+id+"/contact", roster.Contact{Mail: id + "@hailam.gov.vn"}, nil)
+		if code != http.StatusOK {
 			f.t.Fatalf("contact of %s: %d", id, code)
 		}
 	}
@@ -117,7 +120,8 @@ func (f *officialFixture) wantEmails(want ...string) {
 		got = append(got, to+map[bool]string{true: "+"}[bytes.Contains(m.Body, []byte("application/pdf"))])
 	}
 	slices.Sort(got)
-	if slices.Sort(want); !slices.Equal(got, want) {
+	slices.Sort(want)
+	if !slices.Equal(got, want) {
 		f.t.Errorf("e-mails to %q, want %q", got, want)
 	}
 }
@@ -148,7 +152,8 @@ func TestIssuedDocumentsAreMailedOnce(t *testing.T) { // [O8]
 func TestEmailOfAnIssuedDocumentStatesItsSubject(t *testing.T) { // [O8]
 	f := newOfficialFixture(t, servertest.New(t))
 	f.setAddresses()
-	report, today := meeting.OfficialRef{Type: official.Report, Key: "figures"}, org.DateOf(f.room.Now())
+	report := meeting.OfficialRef{Type: official.Report, Key: "figures"}
+	today := org.DateOf(f.room.Now())
 	f.configure(report, official.Settings{Subject: "Thống kê quý I", Statistics: org.Period{From: today, Until: today}})
 	f.issue(report, 1)
 	f.wantEmails(servertest.Chair+"+", servertest.Delegate+"+")
@@ -158,7 +163,8 @@ func TestEmailOfAnIssuedDocumentStatesItsSubject(t *testing.T) { // [O8]
 func TestEmailOfARestrictedDocumentWithholdsItsSubject(t *testing.T) { // [O8]
 	f := newOfficialFixture(t, servertest.New(t))
 	f.setAddresses()
-	report, today := meeting.OfficialRef{Type: official.Report, Item: "closed", Key: "figures"}, org.DateOf(f.room.Now())
+	report := meeting.OfficialRef{Type: official.Report, Item: "closed", Key: "figures"}
+	today := org.DateOf(f.room.Now())
 	f.configure(report, official.Settings{Subject: "Xem xét kỷ luật", Statistics: org.Period{From: today, Until: today}})
 	f.issue(report, 1)
 	f.wantEmails(servertest.Chair)
@@ -197,7 +203,8 @@ func TestRestrictedMinutesReachOnlyTheirAudience(t *testing.T) { // [O8] [O9] [O
 
 	f.issue(minutesRef, 1)
 	f.approve(meeting.OfficialRef{Type: official.Notice}, 1) // not issued, so not found
-	if f.delegate.callJSON("GET", "/v1/meetings", nil, &list); list.Meetings[0].OfficialAt.IsZero() {
+	f.delegate.callJSON("GET", "/v1/meetings", nil, &list)
+	if list.Meetings[0].OfficialAt.IsZero() {
 		t.Error("the delegate's device is not told to download the issued minutes")
 	}
 	for deadline := time.Now().Add(emailWaitTimeout); len(f.chair.searchOfficial()) < 2 && time.Now().Before(deadline); {
@@ -242,7 +249,8 @@ func TestIssuedInvitationIsTheOnlyEmailOfAnInvitee(t *testing.T) { // [O8]
 	f.issue(invitationRef, 1)
 	f.wantEmails(servertest.Chair+"+", servertest.Delegate+"+", servertest.Guest+"+")
 	var status protocol.Invitations
-	if f.secretary.callJSON("GET", invitationsPath, nil, &status); status.Due != 0 {
+	f.secretary.callJSON("GET", invitationsPath, nil, &status)
+	if status.Due != 0 {
 		t.Errorf("%d invitations are still due", status.Due)
 	}
 	sent := slices.DeleteFunc(f.status(f.secretary, invitationRef).Addressees, func(a protocol.Addressee) bool { return a.Email != protocol.EmailSent })

@@ -41,7 +41,9 @@ func newOfficialFixture(t *testing.T, r *servertest.Room) *officialFixture {
 	f := &officialFixture{t: t, room: r, meetingID: testMeetingID}
 	r.AddOffice()
 	f.secretary, _, _ = prepareMeeting(t, r)
-	f.chair, f.delegate, f.guest = newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Guest)
+	f.chair = newSignedInDevice(t, r, servertest.Chair)
+	f.delegate = newSignedInDevice(t, r, servertest.Delegate)
+	f.guest = newSignedInDevice(t, r, servertest.Guest)
 	f.delegate.runCommand(testMeetingID, meeting.GiveRSVP{Person: servertest.Delegate, Reply: meeting.Absent, Reason: "Đi khám bệnh"})
 	f.chair.runCommand(testMeetingID, meeting.OpenSitting{})
 	f.secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "open", Text: "Thống nhất phương án 1"})
@@ -91,7 +93,8 @@ func (f *officialFixture) step(d *testDevice, ref meeting.OfficialRef, step stri
 			f.t.Fatalf("%s of %v: %d %+v", step, ref, code, out)
 		}
 	}
-	if first.Addressees, again.Addressees = nil, nil; fmt.Sprint(first) != fmt.Sprint(again) { // e-mails are sent meanwhile
+	first.Addressees, again.Addressees = nil, nil
+	if fmt.Sprint(first) != fmt.Sprint(again) { // e-mails are sent meanwhile
 		f.t.Errorf("a repeated %s changed the document:\n%+v\n%+v", step, first, again)
 	}
 	return first.Document.Latest()
@@ -147,7 +150,8 @@ func (f *officialFixture) wantReaders(ref meeting.OfficialRef, hash, want string
 			got = append(got, name)
 		}
 	}
-	if slices.Sort(got); strings.Join(got, " ") != want {
+	slices.Sort(got)
+	if strings.Join(got, " ") != want {
 		f.t.Errorf("readers of %v: %q, want %q", ref, got, want)
 	}
 }
@@ -204,7 +208,8 @@ func TestMinutesFromDraftToIssuedOnPaper(t *testing.T) { // [O4] [O5] [O7] [O9]
 	v := f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
 	wantSteps("wait", "approve", "", "")
 	f.wantReaders(minutesRef, v.File.Hash, "chair secretary")
-	if a := v.Anchors; a.Secretary.Page*a.Chair.Page*a.Seal.Page*a.Number.Page*a.Day.Page == 0 || !strings.HasPrefix(v.Issuing.Symbol, "BB") {
+	a := v.Anchors
+	if a.Secretary.Page*a.Chair.Page*a.Seal.Page*a.Number.Page*a.Day.Page == 0 || !strings.HasPrefix(v.Issuing.Symbol, "BB") {
 		t.Errorf("a place to sign or number is missing: %+v, symbol %q", a, v.Issuing.Symbol)
 	}
 	f.secretary.expectError("POST", f.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1}, 409, "bad_state")
@@ -278,7 +283,8 @@ func TestCommentsAndReasonsStayPrivate(t *testing.T) { // [O3] [O4] [O10]
 		}
 		var view protocol.MeetingView
 		d.callJSON("GET", "/v1/meetings/"+testMeetingID, nil, &view)
-		if has := slices.ContainsFunc(view.Streams, func(s protocol.StreamView) bool { return strings.Contains(string(s.Snapshot), "private ") }); has != (d == f.secretary) {
+		has := slices.ContainsFunc(view.Streams, func(s protocol.StreamView) bool { return strings.Contains(string(s.Snapshot), "private ") })
+		if has != (d == f.secretary) {
 			t.Errorf("a stream has the remarks: %t", has)
 		}
 	}
@@ -305,7 +311,9 @@ func TestNumbersAreUniqueUnderConcurrencyAndRestart(t *testing.T) { // [O6]
 		})
 	}
 	wg.Wait()
-	if got, want := f.register(""), "minutes 1 approved, minutes 2 approved, minutes 3 approved, minutes 4 approved, minutes 5 approved, minutes 6 approved"; got != want {
+	got := f.register("")
+	want := "minutes 1 approved, minutes 2 approved, minutes 3 approved, minutes 4 approved, minutes 5 approved, minutes 6 approved"
+	if got != want {
 		t.Fatalf("register: %s", got)
 	}
 	f.room.Stop()
@@ -315,19 +323,22 @@ func TestNumbersAreUniqueUnderConcurrencyAndRestart(t *testing.T) { // [O6]
 	tomorrow := f.room.Now().In(workday.VietnamTimeZone).AddDate(0, 0, 2).Format(time.DateOnly)
 	f.secretary.expectError("POST", f.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1, Date: tomorrow}, 400, "invalid")
 	for _, c := range []struct{ typed, want int }{{0, 7}, {700, 700}, {70, 70}, {0, 70}} {
-		if v := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1, Serial: c.typed}); v.Number.Serial != c.want {
+		v := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1, Serial: c.typed})
+		if v.Number.Serial != c.want {
 			t.Errorf("typed %d: number %d, want %d", c.typed, v.Number.Serial, c.want)
 		}
 	}
 	f.secretary.runCommand(testMeetingID, meeting.CorrectOfficial{OfficialRef: minutesRef, Version: 1, Reason: "Ghi nhầm"})
-	if v := f.scan(minutesRef, 2); v.Number.Serial != 71 || !strings.HasSuffix(f.register("?kind=minutes"), "minutes 70 cancelled, minutes 71 approved") {
+	v := f.scan(minutesRef, 2)
+	if v.Number.Serial != 71 || !strings.HasSuffix(f.register("?kind=minutes"), "minutes 70 cancelled, minutes 71 approved") {
 		t.Errorf("a cancelled number must stay in the register: %s", f.register(""))
 	}
 	if v := f.scan(meeting.OfficialRef{Type: official.Notice}, 1); v.Number.Serial != 1 {
 		t.Errorf("the first notice has number %d", v.Number.Serial)
 	}
 	f.room.AdvanceClock(366 * 24 * time.Hour)
-	f.secretary.token, f.chair.token = f.room.SignIn(servertest.Secretary), f.room.SignIn(servertest.Chair)
+	f.secretary.token = f.room.SignIn(servertest.Secretary)
+	f.chair.token = f.room.SignIn(servertest.Chair)
 	if v := f.scan(restrictedMinutesRef, 1); v.Number.Serial != 1 || f.register("") != "minutes 1 approved" {
 		t.Errorf("the next year starts at %d; register: %s", v.Number.Serial, f.register(""))
 	}
@@ -340,7 +351,8 @@ func TestIssuedDocumentSurvivesBackupAndRestore(t *testing.T) {
 	f := newOfficialFixture(t, servertest.New(t))
 	v := f.issue(minutesRef, 1)
 	f.room.RestoreBackup(f.room.Backup())
-	f.secretary.token, f.delegate.token = f.room.SignIn(servertest.Secretary), f.room.SignIn(servertest.Delegate)
+	f.secretary.token = f.room.SignIn(servertest.Secretary)
+	f.delegate.token = f.room.SignIn(servertest.Delegate)
 	if f.read(f.delegate, minutesRef, v.File.Hash) == nil || f.read(f.delegate, minutesRef, v.Scan.Hash) == nil {
 		t.Error("a file is missing")
 	}
@@ -368,7 +380,8 @@ func TestSubmissionIsRefusedWhileEditedPassageHasNoSource(t *testing.T) { // [O5
 	f.mustEdit("Ghi thêm", edit.Text)
 	f.secretary.runCommand(testMeetingID, meeting.RemoveNote{Item: "open", Note: "late"})
 	f.secretary.expectError("POST", f.path(minutesRef, "/submit"), protocol.SubmitOfficial{Version: 1}, 409, protocol.CodeUnreviewedEdits)
-	if status := f.secretary.callJSON("PUT", f.textPath(), protocol.PassageChange{ID: edit.ID, Undo: true}, &protocol.OfficialText{}); status != 200 {
+	status := f.secretary.callJSON("PUT", f.textPath(), protocol.PassageChange{ID: edit.ID, Undo: true}, &protocol.OfficialText{})
+	if status != 200 {
 		t.Fatalf("deleting the edit: status = %d", status)
 	}
 	f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
@@ -412,7 +425,8 @@ func TestDocumentsWithoutANumberAreListedOnlyToThoseWhoMayReadThem(t *testing.T)
 	if all, year := f.register("?year=all"), f.register(""); all != "minutes 0 approved" || year != "" {
 		t.Errorf("all years: %q; this year: %q", all, year)
 	}
-	if f.secretary = addPersonWithRole(t, r, roster.Secretary); f.register("?year=all") != "" {
+	f.secretary = addPersonWithRole(t, r, roster.Secretary)
+	if f.register("?year=all") != "" {
 		t.Errorf("a secretary of other meetings gets %q", f.register("?year=all"))
 	}
 }

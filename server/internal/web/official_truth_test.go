@@ -23,7 +23,9 @@ func newPublishedFixture(t *testing.T) *officialFixture {
 	r.AddOffice()
 	f := &officialFixture{t: t, room: r, meetingID: testMeetingID}
 	f.secretary, _, _ = prepareMeeting(t, r)
-	f.chair, f.delegate, f.guest = newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Guest)
+	f.chair = newSignedInDevice(t, r, servertest.Chair)
+	f.delegate = newSignedInDevice(t, r, servertest.Delegate)
+	f.guest = newSignedInDevice(t, r, servertest.Guest)
 	f.secretary.runCommand(testMeetingID, meeting.Describe{Description: descriptionWithStartHour(8)}) // fixes the date in the metadata
 	return f
 }
@@ -46,7 +48,8 @@ func TestOnlyAConfirmedCertificateSigns(t *testing.T) { // [O11] [U13]
 	const path = "/v1/signing-certificates"
 	proposal := func(d *testDevice) roster.SetCertificate {
 		var all protocol.Bindings
-		if d.callJSON("GET", path, nil, &all); len(all.Bindings) == 0 || !all.Bindings[0].Own {
+		d.callJSON("GET", path, nil, &all)
+		if len(all.Bindings) == 0 || !all.Bindings[0].Own {
 			t.Fatalf("%+v", all)
 		}
 		return roster.SetCertificate(all.Bindings[0].Certificate)

@@ -81,7 +81,8 @@ func validateAgainstOpenAPI(r *http.Request, status int, header http.Header, bod
 	if contentType != "application/json" {
 		body = nil // only the status and the media type are checked
 	}
-	if _, done := validatedResponses.LoadOrStore(fmt.Sprint(pattern, status, contentType, string(body)), true); done || len(body) > maxValidatedBytes {
+	_, done := validatedResponses.LoadOrStore(fmt.Sprint(pattern, status, contentType, string(body)), true)
+	if done || len(body) > maxValidatedBytes {
 		return nil
 	}
 	item := strictOpenAPI().Paths.Value(path)
@@ -120,7 +121,8 @@ func (v validatingTransport) RoundTrip(r *http.Request) (*http.Response, error) 
 	var body []byte
 	if resp.Header.Get("Content-Type") == "application/json" {
 		body, err = io.ReadAll(resp.Body)
-		if _ = resp.Body.Close(); err != nil {
+		_ = resp.Body.Close()
+		if err != nil {
 			return nil, err
 		}
 		resp.Body = io.NopCloser(bytes.NewReader(body))
@@ -161,7 +163,8 @@ func TestOpenAPISecurityMatchesAccessTable(t *testing.T) { // [I12]
 	}
 	for _, row := range routeCases {
 		isPage := !strings.Contains(row.route, "/v1/") // answers with a sign-in form
-		if refused := row.access(anonymousRole, meeting.Open) == protocol.CodeSignInRequired; !isPage && row.route != "GET /v1/socket" && refused == public[row.route] {
+		refused := row.access(anonymousRole, meeting.Open) == protocol.CodeSignInRequired
+		if !isPage && row.route != "GET /v1/socket" && refused == public[row.route] {
 			t.Errorf("%s: Public = %t, but the access table differs", row.route, public[row.route])
 		}
 	}

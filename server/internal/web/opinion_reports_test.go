@@ -55,7 +55,8 @@ func TestOpinionReports(t *testing.T) { // [Q14]
 	h.waitUntilTallied("v1")
 	h.secretary.getPDF(of)
 	h.secretary.getPDF(of + "?format=forms")
-	answered, silent := h.secretary.getPDF(own(0)), h.secretary.getPDF(own(2))
+	answered := h.secretary.getPDF(own(0))
+	silent := h.secretary.getPDF(own(2))
 	if !bytes.Equal(answered, h.members[0].getPDF(own(0))) || bytes.Equal(answered, silent) {
 		t.Error("secretary's copy of the form differs from the voter's")
 	}

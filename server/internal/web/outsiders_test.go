@@ -75,7 +75,8 @@ func TestOutsidersAccountExpires(t *testing.T) { // [U15]
 	newSignedInDevice(t, r, "").expectError("POST", "/v1/sessions",
 		protocol.SignInRequest{Person: outsider, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}}, 401, protocol.CodeAccountLocked)
 	var info protocol.RoomInfo
-	if secretary.callJSON("GET", "/v1/room", nil, &info); len(info.People) != len(servertest.People()) {
+	secretary.callJSON("GET", "/v1/room", nil, &info)
+	if len(info.People) != len(servertest.People()) {
 		t.Errorf("sign-in list: %+v", info.People)
 	}
 	p.Until = p.Until.AddDays(1)

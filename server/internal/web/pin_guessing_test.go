@@ -24,8 +24,10 @@ func (d *testDevice) tryPIN(person, pin, deviceID string) string {
 
 func TestOwnSignInDoesNotResetGuessLimit(t *testing.T) { // [G4]
 	r := servertest.New(t)
-	admin, attacker := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, "")
-	start, checked := r.Now(), 0
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	attacker := newSignedInDevice(t, r, "")
+	start := r.Now()
+	checked := 0
 	for i := range 60 {
 		id := fmt.Sprintf("attacker-device-%04d", i)
 		if code := attacker.tryPIN(servertest.Guest, servertest.PIN, id); code != "" {
@@ -74,13 +76,15 @@ func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 	for _, by := range []string{servertest.Delegate, servertest.Secretary} {
 		r := servertest.New(t)
 		otherRoom := r.NewRoomSharingAccounts() // the PIN is changed in another room of the installation
-		owner, reader := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, "")
+		owner := newSignedInDevice(t, r, servertest.Delegate)
+		reader := newSignedInDevice(t, r, "")
 		var calendar, shown protocol.TaskCalendar
 		owner.callJSON("POST", "/v1/task-calendar", nil, &calendar)
 		if !bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
 			t.Fatal("there is no calendar")
 		}
-		if status := newSignedInDevice(t, otherRoom, by).callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "865214"}, nil); status != http.StatusNoContent {
+		status := newSignedInDevice(t, otherRoom, by).callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "865214"}, nil)
+		if status != http.StatusNoContent {
 			t.Fatal(status)
 		}
 		if bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
@@ -92,7 +96,8 @@ func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 		var session protocol.Session
 		reader.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: "865214", Device: protocol.Device{ID: "d"}}, &session)
 		owner.token = session.Token
-		if owner.callJSON("GET", "/v1/task-calendar", nil, &shown); shown.Path != "" {
+		owner.callJSON("GET", "/v1/task-calendar", nil, &shown)
+		if shown.Path != "" {
 			t.Errorf("the ended address is still shown: %s", shown.Path)
 		}
 		owner.callJSON("POST", "/v1/task-calendar", nil, &calendar)
@@ -104,7 +109,8 @@ func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 
 func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
 	r := servertest.New(t)
-	admin, d := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, "")
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	d := newSignedInDevice(t, r, "")
 	admin.callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "865214"}, nil)
 	var session struct {
 		Token  string
@@ -112,7 +118,8 @@ func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
 	}
 	// The administrator signs in as the person, and changes the PIN once more.
 	d.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: "865214", Device: protocol.Device{ID: "d"}}, &session)
-	d.token, session.Resets = session.Token, nil
+	d.token = session.Token
+	session.Resets = nil
 	d.callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: "865214", New: servertest.PIN}, nil)
 	r.Stop()
 	r.Start()
@@ -127,7 +134,8 @@ func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
 
 func TestSecretaryUnblocksSignInWithoutJavaScript(t *testing.T) { // [G4a]
 	r := servertest.New(t)
-	admin, browser := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, "")
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	browser := newSignedInDevice(t, r, "")
 	jar, err := cookiejar.New(nil)
 	if err != nil {
 		t.Fatal(err)

@@ -43,7 +43,8 @@ func (f *officialFixture) wantLastEmail(want, hidden string) {
 	subject, _ := new(mime.WordDecoder).DecodeHeader(all[len(all)-1].Header.Get("Subject"))
 	body, _ := io.ReadAll(quotedprintable.NewReader(bytes.NewReader(all[len(all)-1].Body)))
 	got := subject + "\n" + string(body)
-	if f.t.Log(got); !strings.Contains(got, want) || strings.Contains(strings.ToLower(got), hidden) {
+	f.t.Log(got)
+	if !strings.Contains(got, want) || strings.Contains(strings.ToLower(got), hidden) {
 		f.t.Errorf("want an e-mail with %q and without %q", want, hidden)
 	}
 }
@@ -99,7 +100,8 @@ func TestRequestForApprovalNamesOnlyAVotesSubject(t *testing.T) { // [O17]
 	f := newOfficialFixture(t, servertest.New(t))
 	f.setAddresses()
 	f, _ = f.withSession(official.CommitteeBody, f.chair)
-	report, today := meeting.OfficialRef{Type: official.Report, Key: "figures"}, org.DateOf(f.room.Now())
+	report := meeting.OfficialRef{Type: official.Report, Key: "figures"}
+	today := org.DateOf(f.room.Now())
 	f.configure(report, official.Settings{Subject: "Xem xét kỷ luật", Statistics: org.Period{From: today, Until: today}})
 	var mailed []string
 	for _, c := range []struct {

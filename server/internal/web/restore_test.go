@@ -23,7 +23,8 @@ func TestRestoredRoomAsksForTheLastNumber(t *testing.T) { // [E17]
 	f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1})
 
 	r.RestoreBackup(backup)
-	f.secretary.token, f.chair.token = r.SignIn(servertest.Secretary), r.SignIn(servertest.Chair)
+	f.secretary.token = r.SignIn(servertest.Secretary)
+	f.chair.token = r.SignIn(servertest.Chair)
 	year := f.status(f.secretary, minutesRef).UnknownSerialYear
 	if year == 0 {
 		t.Error("the status does not ask for the last number")
@@ -32,19 +33,23 @@ func TestRestoredRoomAsksForTheLastNumber(t *testing.T) { // [E17]
 	for _, serial := range []int{0, 1} {
 		f.secretary.expectError("POST", second.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1, Serial: serial}, 422, protocol.CodeLastSerialUnknown)
 	}
-	if v := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1, Serial: 1, LastSerial: protocol.LastSerial{Year: year, Serial: 3}}); v.Number.Serial != 1 {
+	v := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1, Serial: 1, LastSerial: protocol.LastSerial{Year: year, Serial: 3}})
+	if v.Number.Serial != 1 {
 		t.Errorf("the lost number, typed again: %+v", v.Number)
 	}
 	r.Stop()
 	r.Start()
-	if got := second.status(f.secretary, minutesRef); got.StatedSerial != (protocol.LastSerial{Year: year, Serial: 3}) || got.NextSerial != 4 {
+	got := second.status(f.secretary, minutesRef)
+	if got.StatedSerial != (protocol.LastSerial{Year: year, Serial: 3}) || got.NextSerial != 4 {
 		t.Errorf("stated %+v, next %d", got.StatedSerial, got.NextSerial)
 	}
 	correction := protocol.NumberOfficial{Version: 1, LastSerial: protocol.LastSerial{Year: year, Serial: 2}}
 	if v := second.step(f.secretary, minutesRef, "/number", correction); v.Number.Serial != 3 {
 		t.Errorf("the next number after a correction: %+v", v.Number)
 	}
-	if own, other := second.status(f.secretary, minutesRef).StatedSerial, f.status(f.secretary, minutesRef).StatedSerial; own.Serial != 2 || other.Year != 0 {
+	own := second.status(f.secretary, minutesRef).StatedSerial
+	other := f.status(f.secretary, minutesRef).StatedSerial
+	if own.Serial != 2 || other.Year != 0 {
 		t.Errorf("only the document that got its number from the answer offers it: %+v, %+v", own, other)
 	}
 }
@@ -100,7 +105,8 @@ func TestRestoredRoomHoldsMailAndRaisesCalendarVersions(t *testing.T) { // [E17]
 		var list protocol.Meetings
 		var status protocol.Invitations
 		secretary.callJSON("POST", invitationsPath, again, &status)
-		if secretary.callJSON("GET", "/v1/meetings", nil, &list); list.Maintenance == nil || list.Maintenance.HeldMail.Count != 2 || status.People[0].Code != protocol.MailHeld {
+		secretary.callJSON("GET", "/v1/meetings", nil, &list)
+		if list.Maintenance == nil || list.Maintenance.HeldMail.Count != 2 || status.People[0].Code != protocol.MailHeld {
 			t.Fatalf("alerts %+v, invitations %+v", list.Maintenance, status.People)
 		}
 		secretary.expectStatus("POST", "/v1/mail/release", protocol.MailRelease{Send: send}, http.StatusNoContent)

@@ -95,7 +95,8 @@ func newRoleFixture(t *testing.T) *roleFixture {
 
 // advanceMeetingToPhase advances the meeting to the given phase from the previous one.
 func (p *roleFixture) advanceMeetingToPhase(to meeting.Phase) {
-	s, chair := p.devices[servertest.Secretary], p.devices[servertest.Chair]
+	s := p.devices[servertest.Secretary]
+	chair := p.devices[servertest.Chair]
 	switch to {
 	case meeting.Published:
 		s.runCommand(testMeetingID, meeting.Publish{})
@@ -160,15 +161,18 @@ func TestEveryRouteByRoleAndPhase(t *testing.T) { // [H1] [H4] [H6]
 		p.advanceMeetingToPhase(phase)
 		for _, row := range routeCases {
 			for _, role := range roles {
-				got, want := p.request(t, row, role, "open"), row.access(role, phase)
+				got := p.request(t, row, role, "open")
+				want := row.access(role, phase)
 				if got != want {
 					t.Errorf("%s, %q, %s: %q, want %q [%s]", row.route, role, phase, got, want, row.specRuleIDs)
 				}
 				if !strings.Contains(row.route, "{item}") {
 					continue
 				}
-				if secretaryAllowed := row.access(servertest.Secretary, phase) == ""; secretaryAllowed && (want == "" || want == protocol.CodeNotFound) {
-					if want = allowRestrictedAudience(role, phase); strings.HasPrefix(row.route, "GET /read") {
+				secretaryAllowed := row.access(servertest.Secretary, phase) == ""
+				if secretaryAllowed && (want == "" || want == protocol.CodeNotFound) {
+					want = allowRestrictedAudience(role, phase)
+					if strings.HasPrefix(row.route, "GET /read") {
 						want = htmlPageAccessRule(allowRestrictedAudience)(role, phase)
 					}
 				}

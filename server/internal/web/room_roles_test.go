@@ -18,7 +18,8 @@ import (
 // addPersonWithRole adds a person who holds only this role, and whose ID is "only-" and the role's name.
 func addPersonWithRole(t *testing.T, r *servertest.Room, role roster.Role) *testDevice {
 	t.Helper()
-	if err := r.Services().AddPerson(context.Background(), roster.Person{ID: roster.PersonID("only-" + role), Name: "Người " + string(role)}.WithRoles(role), servertest.PIN); err != nil {
+	err := r.Services().AddPerson(context.Background(), roster.Person{ID: roster.PersonID("only-" + role), Name: "Người " + string(role)}.WithRoles(role), servertest.PIN)
+	if err != nil {
 		t.Fatal(err)
 	}
 	return newSignedInDevice(t, r, "only-"+string(role))
@@ -39,7 +40,8 @@ func TestAdministratorAndAuditorDoNotReadMeetings(t *testing.T) { // [T20]
 		p.devices["only-"+string(role)] = d
 		for _, path := range []string{"/v1/meetings", "/v1/units/u/meetings"} {
 			var body json.RawMessage
-			if d.callJSON("GET", path, nil, &body); strings.Contains(string(body), marker) != (role == roster.Secretary) {
+			d.callJSON("GET", path, nil, &body)
+			if strings.Contains(string(body), marker) != (role == roster.Secretary) {
 				t.Errorf("%s, %s: %s", role, path, body)
 			}
 		}
@@ -48,7 +50,8 @@ func TestAdministratorAndAuditorDoNotReadMeetings(t *testing.T) { // [T20]
 		}
 		for _, path := range []string{"/v1/search?q=open", "/v1/statistics", "/v1/tasks", "/v1/register", "/v1/server-log"} {
 			var body json.RawMessage
-			if d.callJSON("GET", path, nil, &body); strings.Contains(string(body), marker) || strings.Contains(string(body), testMeetingID+`"`) {
+			d.callJSON("GET", path, nil, &body)
+			if strings.Contains(string(body), marker) || strings.Contains(string(body), testMeetingID+`"`) {
 				t.Errorf("%s, %s: %s", role, path, body)
 			}
 		}
@@ -60,7 +63,8 @@ func TestAdministratorAndAuditorDoNotReadMeetings(t *testing.T) { // [T20]
 		}
 		for id, c := range map[string]meeting.Command{testMeetingID: meeting.TakeOver{}, "new": meeting.Create{Description: meeting.Description{Title: marker}}} {
 			body, _ := meeting.EncodeCommand(c)
-			if status := d.callJSON("POST", "/v1/meetings/"+id+"/commands", protocol.CommandRequest{Client: "c", Command: c.Kind()[8:], Body: body}, nil); status != http.StatusForbidden && status != http.StatusNotFound {
+			status := d.callJSON("POST", "/v1/meetings/"+id+"/commands", protocol.CommandRequest{Client: "c", Command: c.Kind()[8:], Body: body}, nil)
+			if status != http.StatusForbidden && status != http.StatusNotFound {
 				t.Errorf("%s, %s: status %d", role, c.Kind(), status)
 			}
 		}
@@ -71,7 +75,8 @@ func TestAdministratorAndAuditorDoNotReadMeetings(t *testing.T) { // [T20]
 func TestAdministratorDoesNotInheritMeetings(t *testing.T) { // [T20]
 	r := servertest.New(t)
 	newSignedInDevice(t, r, servertest.Secretary).runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
-	administrator, secretary := addPersonWithRole(t, r, roster.Administrator), addPersonWithRole(t, r, roster.Secretary)
+	administrator := addPersonWithRole(t, r, roster.Administrator)
+	secretary := addPersonWithRole(t, r, roster.Secretary)
 	if status := administrator.callJSON("DELETE", "/v1/people/"+servertest.Secretary, nil, nil); status != http.StatusNoContent {
 		t.Fatalf("remove the secretary: status %d", status)
 	}

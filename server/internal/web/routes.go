@@ -19,7 +19,9 @@ import (
 
 // registerRoutes creates the handlers and registers their routes.
 func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
-	router, auth, responder := s.router, s.router.Auth, s.router.Responder
+	router := s.router
+	auth := s.router.Auth
+	responder := s.router.Responder
 	admit := &admission.Controller{}
 
 	people := &api.PeopleHandler{
@@ -37,7 +39,8 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 	}).Register(router)
 	(&api.AuditHandler{Trail: trail, Forwarding: c.AuditForwarding, Translator: responder.Translator, Now: c.Now}).Register(router)
 	c.Mail.OnQueued(func(ctx context.Context, m mailqueue.Mailing) {
-		if trail.RecordMailing(ctx, m); c.Restore.HoldsMail() {
+		trail.RecordMailing(ctx, m)
+		if c.Restore.HoldsMail() {
 			c.Registry.NotifyListChanged() // the administrators are asked
 		}
 	})
@@ -76,7 +79,8 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 
 // registerOwnRoutes registers the routes that have no handler type: OpenAPI, the WebSocket, metrics and the fallback.
 func (s *Server) registerOwnRoutes(c Config) {
-	router, responder := s.router, s.router.Responder
+	router := s.router
+	responder := s.router.Responder
 	openapi.Register(router)
 	httpx.Handle(router, protocol.IssueSocketTicket, s.sockets.IssueTicket,
 		httpx.Route{Summary: "Get a ticket for the WebSocket", Routine: true, Status: http.StatusCreated})

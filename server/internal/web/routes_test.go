@@ -300,7 +300,8 @@ func TestEveryRouteIsDeclaredServedAndTested(t *testing.T) { // [H6] [I12]
 	var served, servedToApps, tested []string
 	for _, r := range serverRoutes(servertest.New(t)) {
 		pattern := r.Template.Pattern()
-		if served = append(served, pattern); strings.Contains(pattern, " /v1/") || pattern == protocol.GetHealth.Pattern() {
+		served = append(served, pattern)
+		if strings.Contains(pattern, " /v1/") || pattern == protocol.GetHealth.Pattern() {
 			servedToApps = append(servedToApps, pattern)
 		}
 		if r.Summary == "" {

@@ -12,13 +12,15 @@ import (
 
 func TestVotingRules(t *testing.T) { // [T5]
 	r := servertest.New(t)
-	admin, member := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair)
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	member := newSignedInDevice(t, r, servertest.Chair)
 	rule := roster.Rule{Name: " Quy chế làm việc ", Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: roster.VoteBaseAllMembers,
 		Need: roster.Fraction{Num: 1, Den: 2, More: true}, Tie: roster.TieChairmanDecides, StandIns: true}
 	const at = "/v1/rules/r-1"
 	member.expectError("PUT", at, rule, 403, protocol.CodeNotAllowed)
 	var first, again roster.Rule
-	if status := admin.callJSON("PUT", at, rule, &first); status != http.StatusOK || first.ID != "r-1" || first.Version != 1 || first.Name != "Quy chế làm việc" {
+	status := admin.callJSON("PUT", at, rule, &first)
+	if status != http.StatusOK || first.ID != "r-1" || first.Version != 1 || first.Name != "Quy chế làm việc" {
 		t.Fatalf("%d, %+v", status, first)
 	}
 	if status := admin.callJSON("PUT", at, rule, &again); status != http.StatusOK || again != first {
@@ -48,7 +50,8 @@ func TestVotingRules(t *testing.T) { // [T5]
 
 func TestSavingAndReadingDaysOffForAYear(t *testing.T) { // [T6]
 	r := servertest.New(t)
-	admin, member := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair)
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	member := newSignedInDevice(t, r, servertest.Chair)
 	n := workday.HolidaySchedule{OfficialNotice: "Thông báo số 12/TB-BNV", DatesOff: []string{"2028-01-25"}, ExtraWorkingDates: []string{"2028-02-05"}}
 	const at = "/v1/days-off/2028"
 	member.expectError("PUT", at, n, 403, protocol.CodeNotAllowed)

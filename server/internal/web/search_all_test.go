@@ -47,7 +47,8 @@ func formatMeetingSearchResults(f protocol.MeetingSearchResponse) string {
 func TestSearchAcrossAllMeetings(t *testing.T) { // [H24a]
 	r := servertest.New(t)
 	secretary, open, closed := prepareMeeting(t, r)
-	delegate, chair := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Chair)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	chair := newSignedInDevice(t, r, servertest.Chair)
 	secretary.extractText("open", open, 20)
 	secretary.extractText("closed", closed, 3)
 	// The delegate is not a participant of the second meeting, which has the same file.
@@ -76,7 +77,8 @@ func TestSearchAcrossAllMeetings(t *testing.T) { // [H24a]
 			t.Errorf("%s: %q, want %q", c.query, got, c.want)
 		}
 	}
-	if got := delegate.searchAll("q=report+7").Meetings[0].Hits[0]; got != (protocol.MeetingHit{In: protocol.HitInPage, Item: "open", Number: "1", Title: "Báo cáo", Document: "d1", Version: 1, Page: 7, Match: "report 7"}) {
+	got := delegate.searchAll("q=report+7").Meetings[0].Hits[0]
+	if got != (protocol.MeetingHit{In: protocol.HitInPage, Item: "open", Number: "1", Title: "Báo cáo", Document: "d1", Version: 1, Page: 7, Match: "report 7"}) {
 		t.Errorf("the place: %+v", got)
 	}
 	for _, bad := range []string{"", "?q=", "?q=%20-%20", "?q=" + strings.Repeat("a", 201), "?q=a&from=-1", "?q=a&after=2026", "?q=a&before=x", "?q=a&unit=-", "?from=3"} {
@@ -128,7 +130,8 @@ func TestSearchAllMeetingsPagination(t *testing.T) { // [H24a]
 		for _, m := range found.Meetings {
 			got = append(got, m.Meeting.ID)
 		}
-		if from = found.Next; from == 0 {
+		from = found.Next
+		if from == 0 {
 			break
 		}
 	}
@@ -150,7 +153,8 @@ func BenchmarkFind(b *testing.B) {
 	records := r.DocumentStore()
 	for doc := range 50 {
 		hash := fmt.Sprintf("%064x", doc)
-		if err := records.PutDocument(b.Context(), document.Record{Hash: hash, SizeBytes: 1, Info: document.Info{PageSizes: make([]document.Size, 200)}}); err != nil {
+		err := records.PutDocument(b.Context(), document.Record{Hash: hash, SizeBytes: 1, Info: document.Info{PageSizes: make([]document.Size, 200)}})
+		if err != nil {
 			b.Fatal(err)
 		}
 		if err := records.PutUploader(b.Context(), hash, servertest.Secretary); err != nil {
@@ -197,7 +201,8 @@ func BenchmarkFind(b *testing.B) {
 				}
 				start = time.Now()
 				hits := 0
-				if err := raw.QueryRow(`SELECT count(*) FROM search_index WHERE search_index MATCH ?`, column+` : "`+c.phrase+`"`).Scan(&hits); err != nil || hits != c.pages {
+				err := raw.QueryRow(`SELECT count(*) FROM search_index WHERE search_index MATCH ?`, column+` : "`+c.phrase+`"`).Scan(&hits)
+				if err != nil || hits != c.pages {
 					b.Fatal(hits, err)
 				}
 				plain += time.Since(start)
@@ -284,7 +289,8 @@ func TestSearchFindsIssuedDocumentsByNumber(t *testing.T) { // [H24a] [O9]
 
 func TestRecipientDoesNotGetSubjectOfUnissuedCorrection(t *testing.T) { // [H24a] [O9]
 	f := newOfficialFixture(t, servertest.New(t)).withAnotherMeeting("m2")
-	ref, today := meeting.OfficialRef{Type: official.Report, Key: "figures"}, org.DateOf(f.room.Now())
+	ref := meeting.OfficialRef{Type: official.Report, Key: "figures"}
+	today := org.DateOf(f.room.Now())
 	settings := official.Settings{Subject: "Tổng hợp quý", Statistics: org.Period{From: today, Until: today},
 		Issuing: signedBy(servertest.Chair, org.Recipient{Person: servertest.Guest})}
 	wantSubject := func(want, hidden string) {

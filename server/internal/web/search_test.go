@@ -15,7 +15,8 @@ import (
 func (d *testDevice) extractText(item, hash string, pages int) {
 	d.t.Helper()
 	for page := 1; page <= pages; page++ {
-		if status := d.callJSON("GET", fmt.Sprintf("/v1/meetings/%s/items/%s/documents/%s/pages/%d/text", testMeetingID, item, hash, page), nil, nil); status != 200 {
+		status := d.callJSON("GET", fmt.Sprintf("/v1/meetings/%s/items/%s/documents/%s/pages/%d/text", testMeetingID, item, hash, page), nil, nil)
+		if status != 200 {
 			d.t.Fatalf("text of page %d: %d", page, status)
 		}
 	}
@@ -23,7 +24,8 @@ func (d *testDevice) extractText(item, hash string, pages int) {
 
 func (d *testDevice) search(phrase, extraQuery string) (found protocol.SearchResponse) {
 	d.t.Helper()
-	if status := d.callJSON("GET", "/v1/meetings/"+testMeetingID+"/search?q="+url.QueryEscape(phrase)+extraQuery, nil, &found); status != 200 {
+	status := d.callJSON("GET", "/v1/meetings/"+testMeetingID+"/search?q="+url.QueryEscape(phrase)+extraQuery, nil, &found)
+	if status != 200 {
 		d.t.Fatalf("search %q%s: %d", phrase, extraQuery, status)
 	}
 	return found
@@ -42,7 +44,8 @@ func formatSearchHits(f protocol.SearchResponse) string {
 func TestSearch(t *testing.T) { // [H23] [H24]
 	r := servertest.New(t)
 	secretary, open, closed := prepareMeeting(t, r)
-	delegate, chair := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Chair)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	chair := newSignedInDevice(t, r, servertest.Chair)
 	secretary.extractText("open", open, 20)
 	secretary.extractText("closed", closed, 3)
 
@@ -101,7 +104,8 @@ func TestSearchVersionsAndPages(t *testing.T) { // [H23]
 			}
 		}
 		hits = append(hits, found.Hits...)
-		if from = found.Next; from == 0 {
+		from = found.Next
+		if from == 0 {
 			break
 		}
 	}

@@ -66,7 +66,8 @@ func (s *strictRoom) setUpSecondFactor(req protocol.SignInRequest, password stri
 	req.Code = s.nextCode()
 	var session protocol.Session
 	s.admin, session = s.signIn(req)
-	if s.recoveryCodes = session.RecoveryCodes; len(s.recoveryCodes) != 10 {
+	s.recoveryCodes = session.RecoveryCodes
+	if len(s.recoveryCodes) != 10 {
 		s.t.Fatalf("recovery codes: %q", s.recoveryCodes)
 	}
 }
@@ -74,7 +75,8 @@ func (s *strictRoom) setUpSecondFactor(req protocol.SignInRequest, password stri
 func (s *strictRoom) setProfile(profile security.Profile) {
 	s.t.Helper()
 	var got protocol.Security
-	if status := s.admin.callJSON("PUT", "/v1/security", roster.SetProfile{Profile: profile}, &got); status != http.StatusOK || got.Profile != profile {
+	status := s.admin.callJSON("PUT", "/v1/security", roster.SetProfile{Profile: profile}, &got)
+	if status != http.StatusOK || got.Profile != profile {
 		s.t.Fatalf("set profile %q: %d %+v", profile, status, got)
 	}
 }
@@ -187,7 +189,8 @@ func TestTOTPAndRecoveryCodesWorkOnce(t *testing.T) { // [G32]
 	s.admin.callJSON("POST", "/v1/security/recovery-codes", nil, &renewed)
 	s.refuse(adminSignIn(s.recoveryCodes[1]), protocol.CodeWrongTOTP)
 	s.signIn(adminSignIn(renewed.RecoveryCodes[0]))
-	if log := s.admin.readText("GET", "/v1/audit?category=sign_in", "", nil); !strings.Contains(log, protocol.CodeWrongTOTP) || strings.Contains(log, s.totpSecret) {
+	log := s.admin.readText("GET", "/v1/audit?category=sign_in", "", nil)
+	if !strings.Contains(log, protocol.CodeWrongTOTP) || strings.Contains(log, s.totpSecret) {
 		t.Error(log)
 	}
 }
@@ -208,7 +211,8 @@ func TestAdministratorPasswordExpires(t *testing.T) { // [G31] [G32]
 	s.admin.expectError("PUT", "/v1/people/secretary/pin", protocol.ChangePINRequest{Old: adminPassword, New: "49381720"}, http.StatusForbidden, protocol.CodeWeakPassword)
 	s.AdvanceClock(58 * oneDay)
 	late, _ := s.signIn(adminSignIn(s.nextCode()))
-	if s.AdvanceClock(3 * oneDay); late.isSignedIn() {
+	s.AdvanceClock(3 * oneDay)
+	if late.isSignedIn() {
 		t.Error("a session has outlived the password")
 	}
 	req := adminSignIn(s.nextCode())
@@ -236,10 +240,12 @@ func TestSessionWithoutSecondFactorGivesNoAdministration(t *testing.T) { // [G32
 		t.Error("a new administrator keeps a session without a second factor")
 	}
 	var elsewhere protocol.Session
-	if status := newSignedInDevice(t, other, "").callJSON("POST", "/v1/sessions", adminSignIn(""), &elsewhere); status != http.StatusCreated {
+	status := newSignedInDevice(t, other, "").callJSON("POST", "/v1/sessions", adminSignIn(""), &elsewhere)
+	if status != http.StatusCreated {
 		t.Fatal(status)
 	}
-	if delegate.token = elsewhere.Token; delegate.isSignedIn() {
+	delegate.token = elsewhere.Token
+	if delegate.isSignedIn() {
 		t.Error("a session from a room with the default profile is accepted")
 	}
 }
@@ -319,12 +325,16 @@ func TestPageWithoutScriptsFollowsProfile(t *testing.T) { // [G31] [G32]
 		"code":    {"name": {"Trần Thu Vân"}, "pin": {adminPassword}},
 		"new_pin": {"name": {"Đỗ Khắc Tường"}, "pin": {servertest.PIN}},
 	} {
-		if page := s.anonymous.readText("POST", "/read/sign-in", form.Encode(), header); !strings.Contains(page, `name="`+field+`"`) || strings.Contains(page, "Châu Bảo Toàn") {
+		page := s.anonymous.readText("POST", "/read/sign-in", form.Encode(), header)
+		if !strings.Contains(page, `name="`+field+`"`) || strings.Contains(page, "Châu Bảo Toàn") {
 			t.Errorf("the page does not ask for %s, or lists names: %s", field, page)
 		}
-		form["code"], form["new_pin"], form["again"] = []string{s.nextCode()}, []string{ownPIN}, []string{ownPIN}
+		form["code"] = []string{s.nextCode()}
+		form["new_pin"] = []string{ownPIN}
+		form["again"] = []string{ownPIN}
 		resp := s.anonymous.do("POST", "/read/sign-in", strings.NewReader(form.Encode()), header)
-		if _ = resp.Body.Close(); resp.StatusCode != http.StatusSeeOther {
+		_ = resp.Body.Close()
+		if resp.StatusCode != http.StatusSeeOther {
 			t.Errorf("sign-in with %s: %d", field, resp.StatusCode)
 		}
 	}
@@ -358,11 +368,13 @@ func TestUnusedAccountsAreLocked(t *testing.T) { // [G34] [G36]
 	admin.callJSON("PUT", "/v1/people/guest/lock", protocol.AccountLock{}, nil)
 	lockedAfter(1, servertest.Delegate, servertest.Screen)
 
-	created, used := r.Now().Add(-147*oneDay), r.Now().Add(-18*oneDay)
+	created := r.Now().Add(-147 * oneDay)
+	used := r.Now().Add(-18 * oneDay)
 	var list protocol.AccountList
 	admin.unlock(adminPassword)
 	admin.callJSON("GET", "/v1/accounts", nil, &list)
-	if a := list.Accounts[0]; a.ID != servertest.Chair || a.Created.Sub(created).Abs() > time.Hour || a.LastUsed.Sub(used).Abs() > time.Hour {
+	a := list.Accounts[0]
+	if a.ID != servertest.Chair || a.Created.Sub(created).Abs() > time.Hour || a.LastUsed.Sub(used).Abs() > time.Hour {
 		t.Errorf("%+v, want created %v and used %v", a, created, used)
 	}
 	file := admin.readText("GET", "/v1/accounts?format=csv", "", nil)
@@ -393,7 +405,8 @@ func TestConsoleUnlocksAdministrator(t *testing.T) {
 		t.Errorf("unlocking somebody who is no administrator: %+v", result)
 	}
 	pin := unlock("tran thu van").PIN
-	if s.refuse(adminSignIn(s.recoveryCodes[0]), protocol.CodeWrongPIN); s.admin.isSignedIn() {
+	s.refuse(adminSignIn(s.recoveryCodes[0]), protocol.CodeWrongPIN)
+	if s.admin.isSignedIn() {
 		t.Error("an old session is still valid")
 	}
 	s.setUpSecondFactor(signInOn("new-laptop", servertest.Secretary, pin), "mùa thu 4938")
@@ -411,7 +424,8 @@ func TestUnlockChecksPIN(t *testing.T) { // [G35]
 		d.expectError("POST", "/v1/sessions/current/unlock", protocol.UnlockRequest{PIN: ownPIN}, http.StatusUnauthorized, protocol.CodeWrongPIN)
 	}
 	d.room.AdvanceClock(time.Minute)
-	if status := d.callJSON("POST", "/v1/sessions/current/unlock", protocol.UnlockRequest{PIN: servertest.PIN}, nil); status != http.StatusNoContent {
+	status := d.callJSON("POST", "/v1/sessions/current/unlock", protocol.UnlockRequest{PIN: servertest.PIN}, nil)
+	if status != http.StatusNoContent {
 		t.Error(status)
 	}
 }

@@ -76,7 +76,8 @@ func TestStepsOfASignInAreAudited(t *testing.T) { // [G31] [G32]
 func TestServerLocksIdlePages(t *testing.T) { // [G35]
 	r := servertest.New(t)
 	_, hash, _ := prepareMeeting(t, r)
-	browser, app := newNoScriptBrowser(t, r), newSignedInDevice(t, r, servertest.Chair)
+	browser := newNoScriptBrowser(t, r)
+	app := newSignedInDevice(t, r, servertest.Chair)
 	isSignInPage := func(page string) bool { return strings.Contains(page, `action="/read/sign-in"`) }
 	expectLockAfter := func(idle time.Duration, path string, want bool) {
 		t.Helper()

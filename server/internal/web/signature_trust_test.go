@@ -24,13 +24,15 @@ func TestTrustAppliesToStoredDocuments(t *testing.T) { // [H19] [H19a]
 		t.Helper()
 		var info protocol.DocumentInfo
 		d.callJSON("GET", infoPath, nil, &info)
-		if s := info.Signatures; len(s) != 1 || s[0].Trusted != trusted || s[0].RevokedAt.IsZero() == revoked || s[0].RevocationListDate.IsZero() == revoked {
+		s := info.Signatures
+		if len(s) != 1 || s[0].Trusted != trusted || s[0].RevokedAt.IsZero() == revoked || s[0].RevocationListDate.IsZero() == revoked {
 			t.Errorf("%s: %+v", when, s)
 		}
 	}
 	add := func(file []byte, wantStatus int, wantText string) {
 		t.Helper()
-		if status, text := d.readResponse("POST", trustPath, bytes.NewBuffer(file)); status != wantStatus || !strings.Contains(text, wantText) {
+		status, text := d.readResponse("POST", trustPath, bytes.NewBuffer(file))
+		if status != wantStatus || !strings.Contains(text, wantText) {
 			t.Errorf("got %d %s, want %d with %s", status, text, wantStatus, wantText)
 		}
 	}
@@ -49,7 +51,8 @@ func TestTrustAppliesToStoredDocuments(t *testing.T) { // [H19] [H19a]
 	d = newSignedInDevice(t, r, servertest.Secretary)
 	wantSignature("after a restore", false, true)
 	var trust protocol.SignatureTrust
-	if d.callJSON("GET", trustPath, nil, &trust); len(trust.Entries) != 2 {
+	d.callJSON("GET", trustPath, nil, &trust)
+	if len(trust.Entries) != 2 {
 		t.Fatalf("entries after a restore: %+v", trust)
 	}
 	d.callJSON("DELETE", trustPath+"/"+trust.Entries[1].ID, nil, &trust)

@@ -22,7 +22,8 @@ func (d *testDevice) listSignIns(query string) []protocol.SignInRecord {
 
 func TestSignInAuditLog(t *testing.T) {
 	r := servertest.New(t)
-	admin, stranger := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, "")
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	stranger := newSignedInDevice(t, r, "")
 	try := func(person, pin string, status int) {
 		t.Helper()
 		in := protocol.SignInRequest{Person: person, PIN: pin, Device: protocol.Device{ID: "tablet-12", Name: "=Máy 12"}}
@@ -34,7 +35,8 @@ func TestSignInAuditLog(t *testing.T) {
 	try(servertest.Chair, "730165", http.StatusUnauthorized)
 	try("730164", "730164", http.StatusUnauthorized) // a PIN where the name belongs
 	try(servertest.Chair, servertest.PIN, http.StatusCreated)
-	if status := admin.callJSON("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.ChangePINRequest{New: "865214"}, nil); status != http.StatusNoContent {
+	status := admin.callJSON("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.ChangePINRequest{New: "865214"}, nil)
+	if status != http.StatusNoContent {
 		t.Fatal(status)
 	}
 
@@ -53,7 +55,8 @@ func TestSignInAuditLog(t *testing.T) {
 	if len(counts) != 5 {
 		t.Errorf("%v", counts)
 	}
-	if got := admin.listSignIns("person=chair&refused=1"); len(got) != 2 || got[0].Device.Name != "=Máy 12" || got[0].From != protocol.SignInFromServer || got[0].Code != protocol.CodeWrongPIN {
+	got := admin.listSignIns("person=chair&refused=1")
+	if len(got) != 2 || got[0].Device.Name != "=Máy 12" || got[0].From != protocol.SignInFromServer || got[0].Code != protocol.CodeWrongPIN {
 		t.Errorf("%+v", got)
 	}
 	if got := admin.listSignIns("to=2020-01-01"); len(got) != 0 {

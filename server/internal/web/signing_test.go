@@ -63,7 +63,8 @@ func (f *officialFixture) beginSigning(d *testDevice, role official.SignerRole, 
 // lost response.
 func (f *officialFixture) finishSigning(d *testDevice, reply signingReply, id signtest.Identity) string {
 	for reply.Code == "" && reply.Digest != nil {
-		url, body := f.path(minutesRef, "/signing/"+reply.ID), protocol.SignedDigest{Digest: reply.Digest, Signature: id.Sign(reply.Digest)}
+		url := f.path(minutesRef, "/signing/"+reply.ID)
+		body := protocol.SignedDigest{Digest: reply.Digest, Signature: id.Sign(reply.Digest)}
 		for range 2 {
 			reply = signingReply{}
 			d.callJSON("POST", url, body, &reply)
@@ -203,7 +204,8 @@ func TestSignServiceURLsServeOnlyTheirPurpose(t *testing.T) { // [O13]
 	} {
 		urls = newURLs(f.secretary, official.SecretarySigner)
 		before := download(urls.Download)
-		if c.end(); before == nil || download(urls.Download) != nil {
+		c.end()
+		if before == nil || download(urls.Download) != nil {
 			t.Errorf("the download must work until %s", c.name)
 		}
 	}

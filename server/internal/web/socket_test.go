@@ -22,8 +22,10 @@ import (
 func TestSocketDeliversPageTurns(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	chair, delegate := newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
-	open, mine := protocol.ItemStream("m1", "open"), protocol.MeetingStream("m1")
+	chair := newSignedInDevice(t, r, servertest.Chair)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	open := protocol.ItemStream("m1", "open")
+	mine := protocol.MeetingStream("m1")
 	s := delegate.connect(protocol.Position{Stream: mine}, protocol.Position{Stream: open},
 		protocol.Position{Stream: protocol.ItemStream("m1", "closed")}, protocol.Position{Stream: "nonsense/x"})
 	seq := map[string]uint64{}
@@ -35,7 +37,8 @@ func TestSocketDeliversPageTurns(t *testing.T) {
 			if m.Code != "" || len(m.Snapshot) == 0 || m.Seq == 0 {
 				t.Errorf("%s: %+v", m.Stream, m)
 			}
-			seq[m.Stream], epoch = m.Seq, m.Epoch
+			seq[m.Stream] = m.Seq
+			epoch = m.Epoch
 		default:
 			if m.Code != protocol.CodeNotFound || m.Snapshot != nil {
 				t.Errorf("%s: %+v", m.Stream, m)
@@ -84,7 +87,8 @@ func TestSocketsCloseWhenEventHistoryIDChanges(t *testing.T) { // [R1]
 	other := newSignedInDevice(t, r, servertest.Chair).connect(at)
 	d := newSignedInDevice(t, r, servertest.Delegate)
 	first := d.connect(at).readUntil(protocol.TypeStream)
-	at.Epoch, at.Seq = first.Epoch, first.Seq+1
+	at.Epoch = first.Epoch
+	at.Seq = first.Seq + 1
 	ahead := d.connect() // otherwise the close could overtake a queued welcome
 	ahead.send(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{at}})
 	for _, s := range []*testWebSocket{other, ahead} {
@@ -228,7 +232,8 @@ func TestRestrictingItemUnsubscribesOtherReaders(t *testing.T) {
 func TestFailedWriteIsNotAcknowledged(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	chair, delegate := newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
+	chair := newSignedInDevice(t, r, servertest.Chair)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: "meeting/m1"})
 	s.readUntil(protocol.TypeStream)
 	c := chair.connect()

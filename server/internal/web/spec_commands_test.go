@@ -263,7 +263,8 @@ func commandExamples(t *testing.T) (out []specExample) {
 		if err := json.Unmarshal([]byte(e.body), &c); err != nil {
 			t.Fatalf("%s: %v", e.position, err)
 		}
-		if e.key = c.Kind; seen[c.Kind] > 0 {
+		e.key = c.Kind
+		if seen[c.Kind] > 0 {
 			e.key = fmt.Sprint(c.Kind, " ", seen[c.Kind]+1)
 		}
 		seen[c.Kind]++
@@ -286,7 +287,8 @@ type specExampleRunner struct {
 // mustSendCommand sends a command and fails the test if it is rejected.
 func (s *specExampleRunner) mustSendCommand(id, person, body string) protocol.Message {
 	s.t.Helper()
-	if s.commandCount++; s.sentCountByPerson[person]%150 == 0 { // reconnect to avoid the rate limit [L2]
+	s.commandCount++
+	if s.sentCountByPerson[person]%150 == 0 { // reconnect to avoid the rate limit [L2]
 		s.sockets[person] = newSignedInDevice(s.t, s.room, person).connect()
 	}
 	s.sentCountByPerson[person]++
@@ -368,7 +370,8 @@ func newSpecExampleRunner(t *testing.T) *specExampleRunner {
 	}
 	admin := newSignedInDevice(t, r, personOffice)
 	addSpecUnit(admin, personBinh)
-	first, second := admin.upload("a.pdf", servertest.PDF("first", 20)).Hash, admin.upload("b.pdf", servertest.PDF("second", 20)).Hash
+	first := admin.upload("a.pdf", servertest.PDF("first", 20)).Hash
+	second := admin.upload("b.pdf", servertest.PDF("second", 20)).Hash
 	s.replacer = strings.NewReplacer("FIRST", first, "SECOND", second, // substitute existing files and a future date
 		"9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08", first, "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752", second,
 		"2026-11-27T", time.Now().AddDate(0, 0, 25).Format("2006-01-02T"), "2026-11-26T", time.Now().AddDate(0, 0, 3).Format("2006-01-02T"), "2026-11-24T", time.Now().AddDate(0, 0, 1).Format("2006-01-02T"))
@@ -395,7 +398,8 @@ func TestServerAcceptsSpecCommands(t *testing.T) { // [C1] [H16]
 			e.body = strings.Replace(e.body, "2026-11-24T01:20:00Z", s.room.Now().UTC().Format(time.RFC3339Nano), 1)
 			s.room.AdvanceClock(time.Second)
 		}
-		if m := s.mustSendCommand(id, f.who, e.body); m.Type != protocol.TypeCommandDone || len(m.PositionsAfterCommand) == 0 && !commandsWithEventsHiddenFromSender[e.key] {
+		m := s.mustSendCommand(id, f.who, e.body)
+		if m.Type != protocol.TypeCommandDone || len(m.PositionsAfterCommand) == 0 && !commandsWithEventsHiddenFromSender[e.key] {
 			t.Errorf("%s: the server answers %s with %s %s %s", e.position, e.body, m.Type, m.Code, m.What)
 		}
 		if e.key == "document.set_handling" { // the rules would apply to the same file in the other examples

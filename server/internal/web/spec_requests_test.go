@@ -45,7 +45,9 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 	fill := strings.NewReplacer("{meeting}", testMeetingID, "{item}", "i-03", "{hash}", hash, "{list}", "positions", "{rule}", "r-1", "{group}", "g-1", "{account}", "a-1", "{webhook}", "w-1", "{year}", "2028")
 	requests := 0
 	for _, m := range regexp.MustCompile("(?m)^\\| `((?:POST|PUT) [^`]*)` \\| ([A-Z][A-Za-z]+) \\| (\\d+)").FindAllStringSubmatch(spec.Text(t), -1) {
-		route, body, want := m[1], m[2], m[3]
+		route := m[1]
+		body := m[2]
+		want := m[3]
 		if body == "CredentialRequest" || body == "SecretBallot" {
 			continue // the examples belong to another vote's key; see votes_test.go
 		}
@@ -83,9 +85,11 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 			continue
 		}
 		method, path, _ := strings.Cut(route, " ")
-		who, person := admin, "p-binh"  // added by an earlier example
+		who := admin
+		person := "p-binh"              // added by an earlier example
 		if body == "ChangePINRequest" { // the example changes the caller's own PIN
-			who, person = &testDevice{t: t, room: r, http: admin.http, token: signInToken(t, r, personAn, anPIN)}, personAn
+			who = &testDevice{t: t, room: r, http: admin.http, token: signInToken(t, r, personAn, anPIN)}
+			person = personAn
 		}
 		resp := who.do(method, strings.ReplaceAll(fill.Replace(path), "{person}", person), strings.NewReader(found[0].body), nil)
 		respBody, err := io.ReadAll(resp.Body)
@@ -149,7 +153,8 @@ func TestServerAcceptsSpecSigningSteps(t *testing.T) { // [O12] [O13]
 	f.wantSigned("secretary", f.signWithKey(f.secretary, official.SecretarySigner, secretaryKey), "", "chair secretary")
 	v := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1, Serial: 7})
 	var urls protocol.SignServiceURLs
-	if post(f.secretary, "/sign-service", "SigningTarget", map[string]any{"hash": v.LatestFile().Hash}, &urls); urls.Number != "07" || urls.Date != v.Number.Date {
+	post(f.secretary, "/sign-service", "SigningTarget", map[string]any{"hash": v.LatestFile().Hash}, &urls)
+	if urls.Number != "07" || urls.Date != v.Number.Date {
 		t.Errorf("URLs for the seal: %+v", urls)
 	}
 }
@@ -189,7 +194,8 @@ func TestServerAcceptsSpecMessages(t *testing.T) { // [M3] [S3]
 		}
 		for range m.StreamPositions {
 			got := ws.readUntil(protocol.TypeStream)
-			if isRequested := func(at protocol.Position) bool { return at.Stream == got.Stream }; !slices.ContainsFunc(m.StreamPositions, isRequested) || got.Code != "" || got.Snapshot == nil {
+			isRequested := func(at protocol.Position) bool { return at.Stream == got.Stream }
+			if !slices.ContainsFunc(m.StreamPositions, isRequested) || got.Code != "" || got.Snapshot == nil {
 				t.Errorf("%s: %s is answered: %q", e.position, got.Stream, got.Code)
 			}
 		}

@@ -29,7 +29,8 @@ func (t *startTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	r.Header.Set("If-None-Match", t.etag)
 	resp, err := t.RoundTripper.RoundTrip(r)
 	if err == nil {
-		t.etag, t.cookies = resp.Header.Get("ETag"), append(t.cookies, resp.Cookies()...)
+		t.etag = resp.Header.Get("ETag")
+		t.cookies = append(t.cookies, resp.Cookies()...)
 		t.idleLimit = resp.Header.Get("X-Phonghop-Idle-Limit")
 	}
 	return resp, err
@@ -47,7 +48,8 @@ func signInOnStartPage(t *testing.T, r *servertest.Room, person, usage string) (
 	t.Helper()
 	b, start := newStartPage(t, r)
 	form := url.Values{"person": {person}, "pin": {servertest.PIN}, "usage": {usage}, "device": {"tablet-7"}}
-	if status, page := b.send("/read/sign-in", form, b.baseURL); status != http.StatusOK || !strings.Contains(page, `data-person="`+person+`"`) {
+	status, page := b.send("/read/sign-in", form, b.baseURL)
+	if status != http.StatusOK || !strings.Contains(page, `data-person="`+person+`"`) {
 		t.Fatalf("sign in: %d %s", status, page)
 	}
 	return b, start
@@ -137,14 +139,16 @@ func TestStartPageAtLevel3(t *testing.T) { // [G31] [G33] [G35]
 	client := newSignedInDevice(t, r, "")
 	client.token = start.cookies[0].Value
 	client.runCommand(testMeetingID, meeting.OpenSitting{})
-	if b.open("/read"); start.idleLimit != "0" {
+	b.open("/read")
+	if start.idleLimit != "0" {
 		t.Errorf("the idle limit during a sitting is %q", start.idleLimit)
 	}
 }
 
 func TestStartPageSendsTheSetupOfTOTPToTheClient(t *testing.T) { // [G32]
 	r := servertest.New(t)
-	if err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetProfile{Profile: security.Level2}); err != nil {
+	err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetProfile{Profile: security.Level2})
+	if err != nil {
 		t.Fatal(err)
 	}
 	b, _ := newStartPage(t, r)

@@ -22,7 +22,8 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 	chair := p.devices[servertest.Chair].connect()
 	assign := func(id string, of task.Source) {
 		t.Helper()
-		if m := chair.taskCommand(servertest.Chair, id, task.Assign{Ref: task.Ref{Task: task.ID(id)}, Description: "Việc " + id, Assignee: task.Party{Person: servertest.Delegate}, Source: of}); m.Type != protocol.TypeCommandDone {
+		m := chair.taskCommand(servertest.Chair, id, task.Assign{Ref: task.Ref{Task: task.ID(id)}, Description: "Việc " + id, Assignee: task.Party{Person: servertest.Delegate}, Source: of})
+		if m.Type != protocol.TypeCommandDone {
 			t.Fatalf("%+v", m)
 		}
 	}
@@ -53,23 +54,27 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 		lead.taskCommand(servertest.Delegate, step, task.Report{Ref: task.Ref{Task: "t-open"}, Message: task.Message{Step: task.StepID(step), Text: "Báo cáo " + step}})
 	}
 	_, review := p.devices[servertest.Secretary].readResponse("GET", "/v1/tasks?format=docx&review", nil)
-	if text := servertest.DOCXText(t, []byte(review)); !strings.Contains(text, "Báo cáo latest") || strings.Contains(text, "Báo cáo first") {
+	text := servertest.DOCXText(t, []byte(review))
+	if !strings.Contains(text, "Báo cáo latest") || strings.Contains(text, "Báo cáo first") {
 		t.Errorf("the review lacks the latest report: %s", text)
 	}
 	for who, want := range map[string]string{servertest.Secretary: "[t-closed t-open]", meetingSecretary: "[t-open]", servertest.Chair: "[]",
 		servertest.Delegate: "[]", nonParticipantAdmin: "[]"} {
 		var listed protocol.MeetingTasks
 		_, body := p.devices[who].readResponse("GET", "/v1/meeting-tasks", nil)
-		err, ids := json.Unmarshal([]byte(body), &listed), []task.ID{}
+		err := json.Unmarshal([]byte(body), &listed)
+		ids := []task.ID{}
 		for _, x := range listed.Tasks {
 			ids = append(ids, x.ID)
 		}
-		if slices.Sort(ids); err != nil || fmt.Sprint(ids) != want || strings.Contains(body, "Báo cáo") {
+		slices.Sort(ids)
+		if err != nil || fmt.Sprint(ids) != want || strings.Contains(body, "Báo cáo") {
 			t.Errorf("%s gets %s, want the tasks %s without their reports; %v", who, body, want, err)
 		}
 	}
 	var figures protocol.TaskStats
-	if status := p.devices[meetingSecretary].callJSON("GET", "/v1/task-stats", nil, &figures); status != http.StatusOK || len(figures.Stats) != 1 || figures.Stats[0].OpenCount != 1 {
+	status := p.devices[meetingSecretary].callJSON("GET", "/v1/task-stats", nil, &figures)
+	if status != http.StatusOK || len(figures.Stats) != 1 || figures.Stats[0].OpenCount != 1 {
 		t.Errorf("%d, %+v", status, figures)
 	}
 	ref := task.Ref{Task: "t-open"}
@@ -88,22 +93,27 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 func TestTaskCalendar(t *testing.T) { // [Z9]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	d, chair, nobody := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Chair).connect(), newSignedInDevice(t, r, servertest.Guest)
+	d := newSignedInDevice(t, r, servertest.Delegate)
+	chair := newSignedInDevice(t, r, servertest.Chair).connect()
+	nobody := newSignedInDevice(t, r, servertest.Guest)
 	nobody.token = ""
 	chair.taskCommand(servertest.Chair, "k1", task.Assign{Ref: task.Ref{Task: "t-1"}, Description: "Trình phương án", Due: "2100-03-05", Assignee: task.Party{Person: servertest.Delegate}})
 	var at, next protocol.TaskCalendar
-	if d.callJSON("GET", "/v1/task-calendar", nil, &at); at.Path != "" {
+	d.callJSON("GET", "/v1/task-calendar", nil, &at)
+	if at.Path != "" {
 		t.Errorf("calendar = %+v before it was created, want none", at)
 	}
 	d.callJSON("POST", "/v1/task-calendar", nil, &at)
-	if status, text := nobody.readResponse("GET", at.Path, nil); status != http.StatusOK || !strings.Contains(text, "DTSTART;VALUE=DATE:21000305") {
+	status, text := nobody.readResponse("GET", at.Path, nil)
+	if status != http.StatusOK || !strings.Contains(text, "DTSTART;VALUE=DATE:21000305") {
 		t.Errorf("%d %s", status, text)
 	}
 	d.callJSON("POST", "/v1/task-calendar", nil, &next)
 	if status, _ := nobody.readResponse("GET", at.Path, nil); status != http.StatusNotFound || next.Path == at.Path {
 		t.Errorf("the former address: %d", status)
 	}
-	if d.callJSON("GET", "/v1/task-calendar", nil, &at); at != next {
+	d.callJSON("GET", "/v1/task-calendar", nil, &at)
+	if at != next {
 		t.Errorf("calendar = %+v, want %+v", at, next)
 	}
 	if status := d.callJSON("DELETE", "/v1/task-calendar", nil, nil); status != http.StatusNoContent {

@@ -29,8 +29,10 @@ func TestTasksSyncBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
 	mine := protocol.TasksStream(servertest.Delegate)
-	chair, delegate := newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
-	first, second := chair.connect(), delegate.connect(protocol.Position{Stream: mine})
+	chair := newSignedInDevice(t, r, servertest.Chair)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	first := chair.connect()
+	second := delegate.connect(protocol.Position{Stream: mine})
 	at := second.readUntil(protocol.TypeStream)
 	ref := task.Ref{Task: "t-1"}
 	assign := task.Assign{Ref: ref, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}, Source: task.Source{Meeting: testMeetingID, Item: "open"}}

@@ -27,8 +27,10 @@ func (d *testDevice) setTimestampServer(url string) (status protocol.TimestampSe
 }
 
 func TestTimestampsNeverBlockIssuingAndCanBeAddedLater(t *testing.T) { // [H19b] [O12] [O19]
-	f, authority := newApprovedMinutes(t, servertest.New(t)), signtest.NewTimestampAuthority()
-	desk, server := f.secretary, authority.ServeTimestamps(t, f.room.Now)
+	f := newApprovedMinutes(t, servertest.New(t))
+	authority := signtest.NewTimestampAuthority()
+	desk := f.secretary
+	server := authority.ServeTimestamps(t, f.room.Now)
 	refuseTimestamp := func(status int, code string) {
 		t.Helper()
 		desk.expectError("POST", f.path(minutesRef, "/timestamp"), protocol.OfficialFile{Version: 1}, status, code)
@@ -45,13 +47,15 @@ func TestTimestampsNeverBlockIssuingAndCanBeAddedLater(t *testing.T) { // [H19b]
 	f.step(desk, minutesRef, "/number", protocol.NumberOfficial{Version: 1})
 	f.wantSigned("without a connection", f.signWithKey(desk, official.Seal, officeKey), "", "secretary chair seal")
 	v := f.step(desk, minutesRef, "/issue", protocol.IssueOfficial{Version: 1, Hash: f.latestMinutes().LatestFile().Hash})
-	if got := fmt.Sprint(v.Revisions[0].Signatures[0].Timestamped, v.Revisions[1].Signatures[0].Timestamped, v.Revisions[2].Signatures[0].Timestamped,
-		v.LacksTimestamp()); got != "false true false true" {
+	got := fmt.Sprint(v.Revisions[0].Signatures[0].Timestamped, v.Revisions[1].Signatures[0].Timestamped, v.Revisions[2].Signatures[0].Timestamped,
+		v.LacksTimestamp())
+	if got != "false true false true" {
 		t.Errorf("timestamps of the three signatures, and whether one lacks: %s", got)
 	}
 
 	refuseTimestamp(409, protocol.CodeTimestampFailed)
-	if _, status := desk.export(archiveRequest); !slices.ContainsFunc(status.Warnings, func(w protocol.ExportWarning) bool { return w.Code == protocol.WarningNoTimestamp }) {
+	_, status := desk.export(archiveRequest)
+	if !slices.ContainsFunc(status.Warnings, func(w protocol.ExportWarning) bool { return w.Code == protocol.WarningNoTimestamp }) {
 		t.Errorf("archive without a connection: %+v", status.Warnings)
 	}
 	desk.setTimestampServer("")
@@ -61,7 +65,8 @@ func TestTimestampsNeverBlockIssuingAndCanBeAddedLater(t *testing.T) { // [H19b]
 	earlier := f.read(desk, minutesRef, f.latestMinutes().Extension.File.Hash)
 	desk.readResponse("POST", "/v1/signature-trust", bytes.NewBuffer(authority.RevocationListAt(f.room.Now())))
 	later := f.step(desk, minutesRef, "/timestamp", protocol.OfficialFile{Version: 1})
-	issued, extended := f.read(f.delegate, minutesRef, v.LatestFile().Hash), f.read(f.delegate, minutesRef, later.ArchivalFile().Hash)
+	issued := f.read(f.delegate, minutesRef, v.LatestFile().Hash)
+	extended := f.read(f.delegate, minutesRef, later.ArchivalFile().Hash)
 	if later.LacksTimestamp() || later.LatestFile() != v.LatestFile() || len(extended) <= len(issued) || !bytes.HasPrefix(extended, issued) {
 		t.Errorf("extended from %d to %d bytes: %+v", len(issued), len(extended), later.Extension)
 	}
@@ -93,7 +98,8 @@ func TestSlowTimestampServerHoldsNoSlot(t *testing.T) { // [H80] [O19]
 		f.secretary.export(protocol.ExportRequest{Kind: protocol.ExportData, Meeting: testMeetingID})
 		isExported.Store(true)
 	}))
-	if f.secretary.export(archiveRequest); !isExported.Load() || f.latestMinutes().Extension.Timestamp.IsZero() {
+	f.secretary.export(archiveRequest)
+	if !isExported.Load() || f.latestMinutes().Extension.Timestamp.IsZero() {
 		t.Error("another export waited for the timestamp server")
 	}
 }
@@ -148,7 +154,8 @@ func TestVerifyFindsRemovedMinutesDespiteNewChecksums(t *testing.T) { // [X7]
 	wantTexts(t, problems(early), "the package lacks")
 
 	f.secretary.makeConfidential(f.secretary.upload("a.pdf", f.read(f.secretary, minutesRef, issued.LatestFile().Hash)).Hash, meeting.Handling{NoDownload: true})
-	if archive, _ = f.secretary.export(archiveRequest); problems(archive) != "" {
+	archive, _ = f.secretary.export(archiveRequest)
+	if problems(archive) != "" {
 		t.Errorf("a package without confidential minutes: %s", problems(archive))
 	}
 }

@@ -18,7 +18,8 @@ import (
 // newUnits creates the unit "finance" with its unit "audit" and the person "auditor", and the unit "health". It returns
 // the devices of the room's administrator and of the administrator of "finance".
 func newUnits(t *testing.T, r *servertest.Room) (admin, head *testDevice) {
-	admin, head = newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Guest)
+	admin = newSignedInDevice(t, r, servertest.Secretary)
+	head = newSignedInDevice(t, r, servertest.Guest)
 	admin.expectStatus("POST", "/v1/organization/changes", org.Change{
 		Units: []org.Unit{{ID: "finance", Name: "Phòng Tài chính", Admins: []org.PersonID{servertest.Guest}}, {ID: "health", Name: "Trạm Y tế"}}}, http.StatusNoContent)
 	head.expectStatus("POST", "/v1/organization/changes", org.Change{Units: []org.Unit{{ID: "audit", Parent: "finance", Name: "Thanh tra"}}}, http.StatusNoContent)
@@ -53,7 +54,8 @@ func TestUnitAdministratorManagesOnlyOwnAccounts(t *testing.T) { // [U3] [U4]
 	signIn := protocol.SignInRequest{Person: "auditor", PIN: servertest.PIN, Device: protocol.Device{ID: "locked-device", Name: "Tablet"}}
 	auditor.expectError("POST", "/v1/sessions", signIn, http.StatusUnauthorized, protocol.CodeAccountLocked)
 	var log protocol.AuditLog
-	if admin.callJSON("GET", "/v1/audit?category=sign_in,guessing&person=auditor", nil, &log); len(log.Records) < 2 || log.Records[0].Code != protocol.CodeAccountLocked || log.Records[1].What != protocol.AccountLocked {
+	admin.callJSON("GET", "/v1/audit?category=sign_in,guessing&person=auditor", nil, &log)
+	if len(log.Records) < 2 || log.Records[0].Code != protocol.CodeAccountLocked || log.Records[1].What != protocol.AccountLocked {
 		t.Errorf("sign-in log: %+v", log.Records)
 	}
 	admin.expectStatus("PUT", "/v1/people/auditor/lock", protocol.AccountLock{}, http.StatusNoContent)
@@ -184,7 +186,8 @@ func TestUnitAdministratorCannotTakeOverPrivilegedAccounts(t *testing.T) { // [U
 				{"PUT", "/v1/people/auditor/lock", protocol.AccountLock{On: true}},
 				{"PUT", "/v1/people/auditor", roster.Person{Name: "Tên khác"}},
 			} {
-				if status := head.callJSON(request.method, request.path, request.body, nil); (status != http.StatusForbidden) != test.isManageable {
+				status := head.callJSON(request.method, request.path, request.body, nil)
+				if (status != http.StatusForbidden) != test.isManageable {
 					t.Errorf("%s %s: status %d", request.method, request.path, status)
 				}
 			}
@@ -262,7 +265,8 @@ func TestUnitDraftGivesNoRightsOutsideIt(t *testing.T) { // [U14]
 		t.Errorf("the draft reveals an address: %t, or asks for a document: %t", knowsAddress(head), isAsked())
 	}
 	restrict := meeting.SetDocumentHandling{Item: "i", Document: "d", Handling: meeting.Handling{NoDownload: true}}
-	if head.expectCommandRefused("own", restrict, http.StatusConflict, meeting.BadState); r.Services().Registry.IsConfidential(file.Hash) {
+	head.expectCommandRefused("own", restrict, http.StatusConflict, meeting.BadState)
+	if r.Services().Registry.IsConfidential(file.Hash) {
 		t.Error("the draft restricts a file in all meetings")
 	}
 	socket := head.connect()

@@ -59,7 +59,8 @@ func TestUploadResumes(t *testing.T) { // [H17a]
 	if part := other.uploadProgress("u1"); part.Bytes != 0 {
 		t.Errorf("another user sees %d uploaded bytes, want 0", part.Bytes)
 	}
-	if status, code, _ := other.uploadChunk(all(half), file[half:]); status != http.StatusConflict || code != protocol.CodeWrongUploadOffset {
+	status, code, _ := other.uploadChunk(all(half), file[half:])
+	if status != http.StatusConflict || code != protocol.CodeWrongUploadOffset {
 		t.Errorf("another user resumes: got %d %s, want 409", status, code)
 	}
 	if got := other.callJSON("DELETE", "/v1/uploads/u1", nil, nil); got != http.StatusNoContent {
@@ -92,7 +93,8 @@ func TestUploadsAreBounded(t *testing.T) {
 			t.Errorf("%s: %d %s", query, status, code)
 		}
 	}
-	if status, code, _ := d.uploadChunk("upload=u1&from=0&size=9000000000000000000", []byte("%PDF-")); status != http.StatusRequestEntityTooLarge || code != "upload_too_large" {
+	status, code, _ := d.uploadChunk("upload=u1&from=0&size=9000000000000000000", []byte("%PDF-"))
+	if status != http.StatusRequestEntityTooLarge || code != "upload_too_large" {
 		t.Errorf("oversized upload: got %d %s, want 413", status, code)
 	}
 	d.expectError("GET", "/v1/uploads/..%2Fu1", nil, http.StatusNotFound, protocol.CodeNotFound)
@@ -111,7 +113,8 @@ func TestRotatePages(t *testing.T) { // [H17b]
 	const items = "/v1/meetings/m1/items/"
 	turn := protocol.RotatePagesRequest{Degrees: 90, Pages: []int{2}}
 	var created protocol.UploadResponse
-	if got := d.callJSON("POST", items+"open/documents/"+open+"/rotated", turn, &created); got != http.StatusCreated || created.Hash == open || created.Pages != 20 || created.Name != "bao-cao.pdf" {
+	got := d.callJSON("POST", items+"open/documents/"+open+"/rotated", turn, &created)
+	if got != http.StatusCreated || created.Hash == open || created.Pages != 20 || created.Name != "bao-cao.pdf" {
 		t.Errorf("turned: %d %+v", got, created)
 	}
 	for _, degrees := range []int{0, 45, 360, 450, -450} {

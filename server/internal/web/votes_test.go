@@ -124,7 +124,8 @@ func (h *voteFixture) obtainSignedBallot(d *testDevice, id meeting.VoteID, key [
 	h.t.Helper()
 	r := h.newBallotRequest(id, key, seed)
 	var a protocol.CredentialResponse
-	if status := d.callJSON("POST", votesPath+string(id)+"/credential", protocol.CredentialRequest{Blinded: r.BlindedToken()}, &a); status != 200 {
+	status := d.callJSON("POST", votesPath+string(id)+"/credential", protocol.CredentialRequest{Blinded: r.BlindedToken()}, &a)
+	if status != 200 {
 		h.t.Fatalf("credential: %d", status)
 	}
 	signature, err := r.UnblindSignature(a.Signature)
@@ -169,7 +170,8 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	h.openVote("v1", poll.Secret)
 	key := h.votePublicKey("v1")
 	first := h.obtainSignedBallot(h.members[0], "v1", key, 1)
-	if again := h.obtainSignedBallot(h.members[0], "v1", key, 1); again.Token != first.Token || !bytes.Equal(again.Signature, first.Signature) {
+	again := h.obtainSignedBallot(h.members[0], "v1", key, 1)
+	if again.Token != first.Token || !bytes.Equal(again.Signature, first.Signature) {
 		t.Error("the same request was signed differently")
 	}
 	second := h.newBallotRequest("v1", key, 99)
@@ -185,7 +187,8 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	h.castBallot(ballotWithMarks(first, 0), true)
 
 	var seen protocol.VoteView
-	if h.chair.callJSON("GET", votesPath+"v1", nil, &seen); seen.BallotsReceived != 2 || seen.Result != nil || !seen.MayVote {
+	h.chair.callJSON("GET", votesPath+"v1", nil, &seen)
+	if seen.BallotsReceived != 2 || seen.Result != nil || !seen.MayVote {
 		t.Errorf("the chair sees %+v", seen)
 	}
 	if v := h.voteState("v1"); !slices.Equal(v.Voted.List(), []meeting.PersonID{"voter-00", "voter-01"}) || v.Choices.Len() > 0 {
@@ -198,10 +201,12 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	h.members[2].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: late.BlindedToken()}, 409, string(meeting.BadState))
 	h.castBallot(ballotWithMarks(mine, 1), true) // a voter who lost the response still learns that the ballot counts
 
-	if h.members[0].callJSON("GET", votesPath+"v1", nil, &seen); seen.Result != nil {
+	h.members[0].callJSON("GET", votesPath+"v1", nil, &seen)
+	if seen.Result != nil {
 		t.Error("a member sees the result before the announcement")
 	}
-	if h.chair.callJSON("GET", votesPath+"v1", nil, &seen); seen.Result == nil || seen.Result.For != 1 || seen.Result.Against != 1 {
+	h.chair.callJSON("GET", votesPath+"v1", nil, &seen)
+	if seen.Result == nil || seen.Result.For != 1 || seen.Result.Against != 1 {
 		t.Errorf("the chair sees %+v", seen)
 	}
 	h.members[0].expectError("GET", votesPath+"v1/ballots", nil, 404, protocol.CodeNotFound)
@@ -219,7 +224,8 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 		t.Error("the list is not that of the vote")
 	}
 	var token ballot.Token
-	if raw, err := hex.DecodeString(mine.Token); err != nil || copy(token[:], raw) != len(token) || !ballot.ListContainsBallot(list, token, []int{1}) {
+	raw, err := hex.DecodeString(mine.Token)
+	if err != nil || copy(token[:], raw) != len(token) || !ballot.ListContainsBallot(list, token, []int{1}) {
 		t.Error("voter's ballot is missing from the list")
 	}
 }
@@ -236,14 +242,16 @@ func TestInFlightBallotsAreCounted(t *testing.T) { // [Q8] [Q9]
 	h.closeVote("v1")
 	h.castBallot(ballotWithMarks(away, 0), false)
 	var seen protocol.VoteView
-	if h.chair.callJSON("GET", votesPath+"v1", nil, &seen); seen.State != string(meeting.PollClosed) || seen.BallotsReceived != 1 || seen.MayVote {
+	h.chair.callJSON("GET", votesPath+"v1", nil, &seen)
+	if seen.State != string(meeting.PollClosed) || seen.BallotsReceived != 1 || seen.MayVote {
 		t.Errorf("the chair sees %+v", seen)
 	}
 	late := h.newBallotRequest("v1", key, 3)
 	h.members[2].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: late.BlindedToken()}, 409, string(meeting.BadState))
 	h.castBallot(ballotWithMarks(h.obtainSignedBallot(h.members[1], "v1", key, 2), 1), false)
 	h.waitUntilTallied("v1")
-	if h.chair.callJSON("GET", votesPath+"v1", nil, &seen); seen.Result == nil || seen.Result.Cast != 2 {
+	h.chair.callJSON("GET", votesPath+"v1", nil, &seen)
+	if seen.Result == nil || seen.Result.Cast != 2 {
 		t.Errorf("counted %+v", seen.Result)
 	}
 }
@@ -347,7 +355,8 @@ func TestConcurrentVoters(t *testing.T) {
 	h.closeVote("v1")
 	h.waitUntilTallied("v1")
 	var seen protocol.VoteView
-	if h.chair.callJSON("GET", votesPath+"v1", nil, &seen); seen.Result == nil || seen.Result.For != n || seen.Result.NotVoted != 1 {
+	h.chair.callJSON("GET", votesPath+"v1", nil, &seen)
+	if seen.Result == nil || seen.Result.For != n || seen.Result.NotVoted != 1 {
 		t.Errorf("%+v", seen.Result)
 	}
 }
@@ -366,7 +375,8 @@ func TestVoteReport(t *testing.T) { // [Q13]
 		Result  poll.Result                      `json:"result"`
 		Choices map[meeting.PersonID]poll.Ballot `json:"choices"`
 	}
-	if status := h.chair.callJSON("GET", votesPath+"v1/report?format=json", nil, &first); status != 200 || first.Result.For != 1 || len(first.Choices) > 0 {
+	status := h.chair.callJSON("GET", votesPath+"v1/report?format=json", nil, &first)
+	if status != 200 || first.Result.For != 1 || len(first.Choices) > 0 {
 		t.Errorf("the chair first: %d, %+v", status, first)
 	}
 	h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v1"})
@@ -375,7 +385,8 @@ func TestVoteReport(t *testing.T) { // [Q13]
 	}
 	resp := h.members[1].do("GET", votesPath+"v1/report?format=docx", nil, nil)
 	file, err := io.ReadAll(resp.Body)
-	if _ = resp.Body.Close(); err != nil || resp.StatusCode != 200 || !bytes.HasPrefix(file, []byte("PK")) {
+	_ = resp.Body.Close()
+	if err != nil || resp.StatusCode != 200 || !bytes.HasPrefix(file, []byte("PK")) {
 		t.Errorf("for Word: %d, %v, %q", resp.StatusCode, err, file[:min(len(file), 40)])
 	}
 	h.members[1].expectError("GET", votesPath+"v1/report?format=doc", nil, 400, protocol.CodeInvalid)

@@ -58,7 +58,8 @@ func (w *webhookReceiver) ServeHTTP(resp http.ResponseWriter, r *http.Request) {
 	var untyped any
 	verifier, _ := standardwebhooks.NewWebhook(w.secret)
 	err = errors.Join(verifier.Verify(body, r.Header), json.Unmarshal(body, &event), json.Unmarshal(body, &untyped))
-	if err = errors.Join(err, strictOpenAPI().Components.Schemas["WebhookEvent"].Value.VisitJSON(untyped)); err != nil || strings.Contains(string(body), hidden) {
+	err = errors.Join(err, strictOpenAPI().Components.Schemas["WebhookEvent"].Value.VisitJSON(untyped))
+	if err != nil || strings.Contains(string(body), hidden) {
 		w.t.Errorf("message %s: %v", body, err)
 	}
 	if id := r.Header.Get("Webhook-Id"); !w.seen[id] {
@@ -86,7 +87,8 @@ func TestWebhooksReportPublicMilestones(t *testing.T) { // [I10] [I11]
 	r := servertest.New(t)
 	admin := newSignedInDevice(t, r, servertest.Secretary)
 	w := newWebhookReceiver(t, admin)
-	if list := admin.manage("POST", "/v1/webhooks/w/test", nil); w.next(protocol.EventWebhookTest).Room != r.ID || list.Webhooks[0].LastAttempt.At.IsZero() {
+	list := admin.manage("POST", "/v1/webhooks/w/test", nil)
+	if w.next(protocol.EventWebhookTest).Room != r.ID || list.Webhooks[0].LastAttempt.At.IsZero() {
 		t.Errorf("after the test: %+v", list)
 	}
 	f, _ := holdMeetingWithSecrets(t, r) // also issues the minutes of the restricted item
@@ -100,7 +102,8 @@ func TestWebhooksReportPublicMilestones(t *testing.T) { // [I10] [I11]
 	r.Stop()
 	w.setDown(false)
 	r.Start()
-	d, s := w.next(protocol.EventDocumentIssued).Document, newOtherSystem(f.secretary, "a")
+	d := w.next(protocol.EventDocumentIssued).Document
+	s := newOtherSystem(f.secretary, "a")
 	if d.Kind != "attendance" || d.File.SHA256 != issued.Scan.Hash || s.callJSON("GET", d.File.Path, nil, nil) != http.StatusOK {
 		t.Errorf("issued: %+v", d)
 	}

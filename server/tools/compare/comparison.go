@@ -60,7 +60,8 @@ func (c *comparison) compareFile(ctx context.Context, path string) ([]difference
 		return nil, err
 	}
 	extension := strings.ToLower(filepath.Ext(path))
-	reference, isConverted := path, slices.Contains(officeExtensions, extension)
+	reference := path
+	isConverted := slices.Contains(officeExtensions, extension)
 	if isConverted {
 		reference, err = convertWithLibreOffice(ctx, c.dir, path)
 	}
@@ -102,7 +103,8 @@ func (c *comparison) compareConversion(ctx context.Context, path string, ours up
 			out = append(out, difference{kindPages, fmt.Sprintf("%d, reference %d", len(ours.pages), before), "with the server's fonts, LibreOffice has the same page count"})
 		}
 	}
-	if out = append(out, compareContent(ours, theirs, isWorkbook)...); len(out) == 0 {
+	out = append(out, compareContent(ours, theirs, isWorkbook)...)
+	if len(out) == 0 {
 		return nil, nil
 	}
 	return out, errors.Join(c.savePDF(path, "server", ours.pdf), c.savePDF(path, "libreoffice", reference))

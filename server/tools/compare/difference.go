@@ -52,11 +52,13 @@ const tileSizePixels = 16
 // imageDiffRatio returns the share of tiles whose colour differs between two renderings of a page.
 func imageDiffRatio(ours, theirs image.Image) float64 {
 	const threshold = 0x2000 // out of 0xffff
-	columns, rows := max(ours.Bounds().Dx()/tileSizePixels, 1), max(ours.Bounds().Dy()/tileSizePixels, 1)
+	columns := max(ours.Bounds().Dx()/tileSizePixels, 1)
+	rows := max(ours.Bounds().Dy()/tileSizePixels, 1)
 	differ := 0
 	for y := range rows {
 		for x := range columns {
-			a, b := meanTileColour(ours, x, y, columns, rows), meanTileColour(theirs, x, y, columns, rows)
+			a := meanTileColour(ours, x, y, columns, rows)
+			b := meanTileColour(theirs, x, y, columns, rows)
 			for i := range a {
 				if max(a[i], b[i])-min(a[i], b[i]) > threshold {
 					differ++
@@ -71,13 +73,17 @@ func imageDiffRatio(ours, theirs image.Image) float64 {
 // meanTileColour returns the mean colour of a tile.
 func meanTileColour(img image.Image, x, y, columns, rows int) (sum [3]uint64) {
 	b := img.Bounds()
-	x0, x1 := b.Min.X+x*b.Dx()/columns, b.Min.X+(x+1)*b.Dx()/columns
-	y0, y1 := b.Min.Y+y*b.Dy()/rows, b.Min.Y+(y+1)*b.Dy()/rows
+	x0 := b.Min.X + x*b.Dx()/columns
+	x1 := b.Min.X + (x+1)*b.Dx()/columns
+	y0 := b.Min.Y + y*b.Dy()/rows
+	y1 := b.Min.Y + (y+1)*b.Dy()/rows
 	n := uint64(0)
 	for py := y0; py < max(y1, y0+1); py++ {
 		for px := x0; px < max(x1, x0+1); px++ {
 			r, g, b, _ := img.At(px, py).RGBA()
-			sum[0], sum[1], sum[2] = sum[0]+uint64(r), sum[1]+uint64(g), sum[2]+uint64(b)
+			sum[0] = sum[0] + uint64(r)
+			sum[1] = sum[1] + uint64(g)
+			sum[2] = sum[2] + uint64(b)
 			n++
 		}
 	}
@@ -90,7 +96,8 @@ func meanTileColour(img image.Image, x, y, columns, rows int) (sum [3]uint64) {
 // joinImagesSideBySide joins two images horizontally.
 func joinImagesSideBySide(a, b image.Image) image.Image {
 	const gap = 8
-	w, h := a.Bounds().Dx(), max(a.Bounds().Dy(), b.Bounds().Dy())
+	w := a.Bounds().Dx()
+	h := max(a.Bounds().Dy(), b.Bounds().Dy())
 	out := image.NewRGBA(image.Rect(0, 0, w+gap+b.Bounds().Dx(), h))
 	for y := range h {
 		for x := range out.Rect.Dx() {

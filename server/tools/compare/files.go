@@ -80,7 +80,8 @@ func withoutScannedPages(ours uploadResult, theirs referenceText) (_ referenceTe
 	var dropped []string
 	for _, i := range ours.scans {
 		if strings.TrimSpace(ours.pages[i]) == "" && strings.TrimSpace(theirs.pages[i]) != "" {
-			dropped, theirs.pages[i] = append(dropped, strconv.Itoa(i+1)), ""
+			dropped = append(dropped, strconv.Itoa(i+1))
+			theirs.pages[i] = ""
 		}
 	}
 	if len(dropped) > 0 {
@@ -105,7 +106,8 @@ func findMissing(ours string, theirs referenceText, countRepetitions bool) (word
 		}
 	}
 	for _, word := range wordOrNumberPattern.FindAllString(normalize(strings.Join(theirs.pages, "\n")), -1) {
-		if inRaw[word]--; inRaw[word] >= 0 {
+		inRaw[word]--
+		if inRaw[word] >= 0 {
 			source = append(source, textcheck.Passage{Text: word})
 		}
 	}

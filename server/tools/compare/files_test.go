@@ -57,7 +57,8 @@ func TestWarningIsExcusedOnlyIfTheReferenceLacksTheTextToo(t *testing.T) {
 	ours := uploadResult{pages: []string{"thu"}}
 	ours.info.MissingTextCount = 1
 	for theirs, isKnown := range map[string]bool{"thu": true, "thu chi": false} {
-		if got := summarize(compareContent(ours, referenceText{[]string{theirs}, theirs}, true)); strings.Contains(got, "warning: known") != isKnown {
+		got := summarize(compareContent(ours, referenceText{[]string{theirs}, theirs}, true))
+		if strings.Contains(got, "warning: known") != isKnown {
 			t.Errorf("reference %q: %q", theirs, got)
 		}
 	}

@@ -29,7 +29,8 @@ func (p poppler) extractText(ctx context.Context, file string, page int) (string
 }
 
 func (p poppler) render(ctx context.Context, file string, page, width int) (image.Image, error) {
-	n, to := strconv.Itoa(page), filepath.Join(p.dir, "page")
+	n := strconv.Itoa(page)
+	to := filepath.Join(p.dir, "page")
 	_, err := p.runTool(ctx, "pdftoppm", "-q", "-png", "-cropbox", "-singlefile", "-f", n, "-l", n,
 		"-scale-to-x", strconv.Itoa(width), "-scale-to-y", "-1", file, to)
 	if err != nil {

@@ -115,7 +115,9 @@ func (b *benchmark) compareText(ctx context.Context, title string, scans []scan)
 	if err != nil {
 		return err
 	}
-	n, errorRatio, cpuRatio := float64(len(scans)), float64(ours.errors)/float64(max(plain.errors, 1)), ours.cpu.Seconds()/plain.cpu.Seconds()
+	n := float64(len(scans))
+	errorRatio := float64(ours.errors) / float64(max(plain.errors, 1))
+	cpuRatio := ours.cpu.Seconds() / plain.cpu.Seconds()
 	fmt.Printf("%s: %d pages, %d words\n", title, len(scans), ours.words)
 	b.report(errorRatio <= maxErrorRatio, "word errors %.2f %%, plain Tesseract %.2f %%: ratio %.2f (at most %.1f)", 100*ours.errorRate(), 100*plain.errorRate(), errorRatio, maxErrorRatio)
 	b.report(cpuRatio <= maxCPURatio, "CPU per page %.2f s, plain Tesseract %.2f s: ratio %.2f (at most %.1f)", ours.cpu.Seconds()/n, plain.cpu.Seconds()/n, cpuRatio, maxCPURatio)
@@ -146,7 +148,8 @@ func (b *benchmark) compareRotated(ctx context.Context, scans []scan) error {
 func (b *benchmark) report(ok bool, format string, args ...any) {
 	verdict := "ok    "
 	if !ok {
-		verdict, b.missed = "MISSED", true
+		verdict = "MISSED"
+		b.missed = true
 	}
 	fmt.Println(" ", verdict, fmt.Sprintf(format, args...))
 }
@@ -168,9 +171,13 @@ func (b *benchmark) measure(ctx context.Context, scans []scan, score scorer) (ou
 		if err != nil {
 			return ours, plain, err
 		}
-		ours.cpu, plain.cpu = ours.cpu+middle-start, plain.cpu+cpuTime()-middle
+		ours.cpu = ours.cpu + middle - start
+		plain.cpu = plain.cpu + cpuTime() - middle
 		ourErrors, plainErrors, words := score(s.words, splitWords(document.Text{Lines: lines}.String()), splitWords(plainText))
-		ours.errors, plain.errors, ours.words, plain.words = ours.errors+len(ourErrors), plain.errors+len(plainErrors), ours.words+words, plain.words+words
+		ours.errors = ours.errors + len(ourErrors)
+		plain.errors = plain.errors + len(plainErrors)
+		ours.words = ours.words + words
+		plain.words = plain.words + words
 		if b.verbose {
 			fmt.Printf("    %s: %d words, %d errors, plain Tesseract %d: %s\n", s.name, words, len(ourErrors), len(plainErrors), strings.Join(ourErrors, " "))
 		}

@@ -166,13 +166,16 @@ func (s *scanner) simulateScan(page scan, degrees float64) scan {
 		return page
 	}
 	var source image.Image
-	if source, _, s.err = image.Decode(bytes.NewReader(page.image.Data)); s.err != nil {
+	source, _, s.err = image.Decode(bytes.NewReader(page.image.Data))
+	if s.err != nil {
 		return page
 	}
-	from, to := source.Bounds().Size(), source.Bounds().Size()
+	from := source.Bounds().Size()
+	to := source.Bounds().Size()
 	sin, cos := math.Sincos(degrees * math.Pi / 180)
 	if math.Abs(sin) > math.Abs(cos) {
-		to, page.size = image.Pt(to.Y, to.X), document.Size{W: page.size.H, H: page.size.W}
+		to = image.Pt(to.Y, to.X)
+		page.size = document.Size{W: page.size.H, H: page.size.W}
 	}
 	scale := (150 + 50*s.random.Float64()) / 240
 	small := image.NewRGBA(image.Rect(0, 0, int(float64(to.X)*scale), int(float64(to.Y)*scale)))
@@ -183,12 +186,15 @@ func (s *scanner) simulateScan(page scan, degrees float64) scan {
 	for i, pixel := range slices.Collect(slices.Chunk(small.Pix, 4)) {
 		paper := 0.8 - 0.1*float64(i%small.Rect.Dx())/float64(small.Rect.Dx())
 		gray := uint8(min(max(40+paper*float64(pixel[1])+6*s.random.NormFloat64(), 0), 255))
-		pixel[0], pixel[1], pixel[2] = gray, gray, gray
+		pixel[0] = gray
+		pixel[1] = gray
+		pixel[2] = gray
 	}
 	scanned := image.NewRGBA(image.Rectangle{Max: to})
 	draw.ApproxBiLinear.Scale(scanned, scanned.Rect, small, small.Rect, draw.Src, nil)
 	var out bytes.Buffer
 	s.err = jpeg.Encode(&out, scanned, &jpeg.Options{Quality: 70})
-	page.name, page.image = fmt.Sprintf("%s at %.1f°", page.name, degrees), document.Image{Data: out.Bytes()}
+	page.name = fmt.Sprintf("%s at %.1f°", page.name, degrees)
+	page.image = document.Image{Data: out.Bytes()}
 	return page
 }

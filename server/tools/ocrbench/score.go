@@ -13,7 +13,8 @@ import (
 // splitWords returns the words of s in lower case, without the punctuation around them.
 func splitWords(s string) (words []string) {
 	for w := range strings.FieldsSeq(text.LowerWithAccents(s)) {
-		if w = strings.TrimFunc(w, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }); w != "" {
+		w = strings.TrimFunc(w, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+		if w != "" {
 			words = append(words, w)
 		}
 	}
@@ -51,11 +52,15 @@ func align(correct, read []string, anywhere bool) (start, end int, edits []strin
 		case i > 0 && j > 0 && read[i-1] == correct[j-1] && cost[i][j] == cost[i-1][j-1]:
 			i, j = i-1, j-1
 		case i > 0 && j > 0 && cost[i][j] == cost[i-1][j-1]+1:
-			i, j, edits = i-1, j-1, append(edits, correct[j-1]+">"+read[i-1])
+			edits = append(edits, correct[j-1]+">"+read[i-1])
+			i = i - 1
+			j = j - 1
 		case i > 0 && cost[i][j] == cost[i-1][j]+1:
-			i, edits = i-1, append(edits, ">"+read[i-1])
+			edits = append(edits, ">"+read[i-1])
+			i = i - 1
 		default:
-			j, edits = j-1, append(edits, correct[j-1]+">")
+			edits = append(edits, correct[j-1]+">")
+			j = j - 1
 		}
 	}
 	slices.Reverse(edits)

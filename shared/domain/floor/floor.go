@@ -182,7 +182,8 @@ func (f Floor) SetRequest(request RequestToSpeak, before PersonID) Floor {
 		return f.insertRequest(request, f.ordinaryRequestIndex(before))
 	}
 	f.Requests = slices.Clone(f.Requests)
-	f.Requests[at].Kind, f.Requests[at].Topic = request.Kind, request.Topic
+	f.Requests[at].Kind = request.Kind
+	f.Requests[at].Topic = request.Topic
 	return f
 }
 
@@ -228,7 +229,8 @@ func (f Floor) MoveRequest(who, before PersonID) Floor {
 // determines where future requests are inserted.
 func (f Floor) SortRequests(by QueueOrder, people []PersonID) Floor {
 	f.Sorted = by
-	first, last := map[PersonID]int{}, map[PersonID]int{}
+	first := map[PersonID]int{}
+	last := map[PersonID]int{}
 	for i, who := range people {
 		last[who] = i - len(people)
 		first[who] = min(first[who], last[who])
@@ -281,7 +283,8 @@ func (f Floor) EndSpeech(at time.Time) Floor {
 // ClearSpeechAndQueue ends the speech, empties the queue and reopens the list.
 func (f Floor) ClearSpeechAndQueue(at time.Time) Floor {
 	f = f.EndSpeech(at)
-	f.Requests, f.Closed = nil, false
+	f.Requests = nil
+	f.Closed = false
 	return f
 }
 

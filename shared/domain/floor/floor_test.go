@@ -27,7 +27,8 @@ func encode(t rapid.TB, f floor.Floor) string {
 
 // applyRandomOperation applies a random operation to the floor.
 func applyRandomOperation(t *rapid.T, f floor.Floor, at time.Time) floor.Floor {
-	who, other := rapid.SampledFrom(testPeople).Draw(t, "who"), rapid.SampledFrom(append(testPeople, "")).Draw(t, "other")
+	who := rapid.SampledFrom(testPeople).Draw(t, "who")
+	other := rapid.SampledFrom(append(testPeople, "")).Draw(t, "other")
 	kind := rapid.SampledFrom([]floor.Kind{floor.NewPoint, floor.Reply, floor.PointOfOrder}).Draw(t, "kind")
 	switch rapid.IntRange(0, 8).Draw(t, "step") {
 	case 0, 1, 2:
@@ -52,7 +53,8 @@ func TestFloorInvariants(t *testing.T) {
 		texts := []string{encode(rt, all[0])}
 		for n := range rapid.IntRange(1, 40).Draw(rt, "steps") {
 			f := applyRandomOperation(rt, rapid.SampledFrom(all[max(0, len(all)-3):]).Draw(rt, "from"), noon.Add(time.Duration(n)*time.Minute))
-			all, texts = append(all, f), append(texts, encode(rt, f))
+			all = append(all, f)
+			texts = append(texts, encode(rt, f))
 			for i, w := range f.Requests {
 				// A person may have one point of order and one other request.
 				if turn := f.PositionOfKind(w.Person, w.Kind); turn != i+1 {

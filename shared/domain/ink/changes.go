@@ -59,6 +59,7 @@ func sameAppearance(a, b *storedStroke) bool {
 		return false
 	}
 	s := a.Stroke
-	s.Author, s.At = b.Author, b.At
+	s.Author = b.Author
+	s.At = b.At
 	return s == b.Stroke
 }

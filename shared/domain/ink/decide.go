@@ -70,7 +70,8 @@ func (l Layer) Add(bounds PageBounds, s Stroke, author string) (Body, error) {
 // server are ignored.
 func (k *storedStroke) sameContent(s Stroke) bool {
 	o := k.Stroke
-	o.Author, o.At = "", 0
+	o.Author = ""
+	o.At = 0
 	return o == s
 }
 

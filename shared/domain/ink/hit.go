@@ -90,7 +90,8 @@ func (s *cellSet) add(c [2]int32) {
 				return
 			}
 		}
-		if s.list = append(s.list, c); len(s.list) > 24 {
+		s.list = append(s.list, c)
+		if len(s.list) > 24 {
 			s.set = make(map[[2]int32]struct{}, 64)
 			for _, c := range s.list {
 				s.set[c] = struct{}{}
@@ -142,7 +143,8 @@ func (p Path) addCoveredCells(cells *cellSet) bool {
 			return false
 		}
 		for k := range n {
-			u, w := float64(k)/float64(n), float64(k+1)/float64(n)
+			u := float64(k) / float64(n)
+			w := float64(k+1) / float64(n)
 			part := []Vertex{
 				{a.X + u*(c.X-a.X), a.Y + u*(c.Y-a.Y), max(a.R, c.R)},
 				{a.X + w*(c.X-a.X), a.Y + w*(c.Y-a.Y), max(a.R, c.R)},
@@ -165,7 +167,10 @@ func boundingBox(v []Vertex) Box {
 }
 
 func (b Box) addCoveredCells(cells *cellSet) bool {
-	x0, y0, x1, y1 := cellCoord(b.MinX), cellCoord(b.MinY), cellCoord(b.MaxX), cellCoord(b.MaxY)
+	x0 := cellCoord(b.MinX)
+	y0 := cellCoord(b.MinY)
+	x1 := cellCoord(b.MaxX)
+	y1 := cellCoord(b.MaxY)
 	if (int64(x1-x0)+1)*(int64(y1-y0)+1) > maxCellsPerSegment {
 		return false
 	}
@@ -303,7 +308,10 @@ func segmentDistance(a, b, c, d Vertex) float64 {
 	if segmentsCross(a, b, c, d) {
 		return 0
 	}
-	pa, pb, pc, pd := Point{X: a.X, Y: a.Y}, Point{X: b.X, Y: b.Y}, Point{X: c.X, Y: c.Y}, Point{X: d.X, Y: d.Y}
+	pa := Point{X: a.X, Y: a.Y}
+	pb := Point{X: b.X, Y: b.Y}
+	pc := Point{X: c.X, Y: c.Y}
+	pd := Point{X: d.X, Y: d.Y}
 	return min(distanceToSegment(pa, pc, pd), distanceToSegment(pb, pc, pd), distanceToSegment(pc, pa, pb), distanceToSegment(pd, pa, pb))
 }
 

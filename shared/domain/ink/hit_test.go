@@ -42,7 +42,8 @@ func TestHitMatchesBruteForce(t *testing.T) {
 		x.Remove(gone)
 		at := func(name string) float64 { return rapid.Float64Range(0, 800).Draw(t, name) }
 		x0, y0 := at("x"), at("y")
-		x1, y1 := x0+rapid.Float64Range(-60, 60).Draw(t, "dx"), y0+rapid.Float64Range(-60, 60).Draw(t, "dy")
+		x1 := x0 + rapid.Float64Range(-60, 60).Draw(t, "dx")
+		y1 := y0 + rapid.Float64Range(-60, 60).Draw(t, "dy")
 		radius := rapid.Float64Range(0.5, 30).Draw(t, "r")
 		got := x.StrokesTouchedBy(x0, y0, x1, y1, radius)
 		for _, s := range all {
@@ -182,7 +183,8 @@ func TestEraseOneLongLineInTheMiddle(t *testing.T) {
 		t.Error("touched from afar")
 	}
 	for _, tool := range []ink.Tool{ink.Line, ink.Rect, ink.Ellipse, ink.Arrow} {
-		if left, touched := newStroke("s", tool, pt(0, 0), pt(100, 100)).Erase(100, 100, 100, 100, 30, testPieceID); tool != ink.Ellipse && (!touched || left != nil) {
+		left, touched := newStroke("s", tool, pt(0, 0), pt(100, 100)).Erase(100, 100, 100, 100, 30, testPieceID)
+		if tool != ink.Ellipse && (!touched || left != nil) {
 			t.Errorf("%s: %v, %t", tool, left, touched)
 		}
 	}

@@ -103,7 +103,8 @@ func newOutOfBoundsError(field string) error { return &Error{field} }
 // Normalize returns the stroke with its text normalized and with Author and At cleared. It runs all validity checks
 // that do not need to know the page, and returns an *Error if one fails.
 func (s Stroke) Normalize() (Stroke, error) {
-	s.Author, s.At = "", 0
+	s.Author = ""
+	s.At = 0
 	switch {
 	case !text.ValidID(s.ID):
 		return s, newOutOfBoundsError("id")

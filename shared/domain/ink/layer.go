@@ -136,7 +136,8 @@ func (l Layer) withStroke(s Stroke, author string, at time.Time) Layer {
 	if l.find(s.ID) != nil {
 		return l
 	}
-	s.Author, s.At = author, at.UnixMilli()
+	s.Author = author
+	s.At = at.UnixMilli()
 	return l.cloneForWrite().insertStroke(s)
 }
 
@@ -147,14 +148,16 @@ func (l Layer) cloneForWrite() Layer {
 		b = *l.strokeBuckets
 	}
 	l.strokeBuckets = &b
-	pages, people := make(map[int]int, len(l.strokeCountByPage)+1), make(map[string]int, len(l.strokeCountByAuthor)+1)
+	pages := make(map[int]int, len(l.strokeCountByPage)+1)
+	people := make(map[string]int, len(l.strokeCountByAuthor)+1)
 	for k, v := range l.strokeCountByPage {
 		pages[k] = v
 	}
 	for k, v := range l.strokeCountByAuthor {
 		people[k] = v
 	}
-	l.strokeCountByPage, l.strokeCountByAuthor = pages, people
+	l.strokeCountByPage = pages
+	l.strokeCountByAuthor = people
 	return l
 }
 
@@ -179,7 +182,8 @@ func (l Layer) withoutStrokes(ids []string) Layer {
 			continue
 		}
 		if !owned {
-			l, owned = l.cloneForWrite(), true
+			l = l.cloneForWrite()
+			owned = true
 		}
 		l = l.removeEntry(k)
 	}
@@ -192,10 +196,12 @@ func (l Layer) removeEntry(k *storedStroke) Layer {
 	l.strokeBuckets[b] = slices.DeleteFunc(slices.Clone(l.strokeBuckets[b]), func(o *storedStroke) bool { return o == k })
 	l.strokeCount--
 	l.sizeBytes -= k.sizeBytes
-	if l.strokeCountByPage[k.Page]--; l.strokeCountByPage[k.Page] == 0 {
+	l.strokeCountByPage[k.Page]--
+	if l.strokeCountByPage[k.Page] == 0 {
 		delete(l.strokeCountByPage, k.Page)
 	}
-	if l.strokeCountByAuthor[k.Author]--; l.strokeCountByAuthor[k.Author] == 0 {
+	l.strokeCountByAuthor[k.Author]--
+	if l.strokeCountByAuthor[k.Author] == 0 {
 		delete(l.strokeCountByAuthor, k.Author)
 	}
 	return l
@@ -273,7 +279,8 @@ func (l Layer) Empty() bool { return l.strokeCount == 0 && !l.Locked && !l.Hidde
 
 // exceededLimit returns the name of the limit that adding the strokes would exceed, or "".
 func (l Layer) exceededLimit(newStrokes []Stroke, author string) string {
-	weight, pages := l.sizeBytes, map[int]int{}
+	weight := l.sizeBytes
+	pages := map[int]int{}
 	for _, s := range newStrokes {
 		weight += estimateSize(s)
 		pages[s.Page]++

@@ -27,7 +27,8 @@ func (m layerModel) apply(b ink.Body, author string) layerModel {
 	m.strokes = slices.Clone(m.strokes)
 	add := func(s ink.Stroke) {
 		if !slices.ContainsFunc(m.strokes, func(o ink.Stroke) bool { return o.ID == s.ID }) {
-			s.Author, s.At = author, testTime.UnixMilli()
+			s.Author = author
+			s.At = testTime.UnixMilli()
 			m.strokes = append(m.strokes, s)
 		}
 	}
@@ -91,9 +92,11 @@ func TestLayerAgainstModel(t *testing.T) {
 		}
 		var history []past
 		for range rapid.IntRange(1, 40).Draw(t, "events") {
-			b, by := genEventBody(t), rapid.SampledFrom([]string{"a", "b"}).Draw(t, "by")
+			b := genEventBody(t)
+			by := rapid.SampledFrom([]string{"a", "b"}).Draw(t, "by")
 			history = append(history, past{l, m})
-			l, m = l.Apply(b, by, testTime), m.apply(b, by)
+			l = l.Apply(b, by, testTime)
+			m = m.apply(b, by)
 		}
 		history = append(history, past{l, m})
 		for i, p := range history {
@@ -163,7 +166,8 @@ func TestLayerChanges(t *testing.T) {
 				}
 				stayed = slices.Delete(stayed, i, i+1)
 			}
-			got, want := append(stayed, added...), now.StrokesOnPage(page)
+			got := append(stayed, added...)
+			want := now.StrokesOnPage(page)
 			for _, all := range [][]ink.Stroke{got, want} {
 				for i := range all {
 					all[i].Author = "" // author and time may change
@@ -210,7 +214,8 @@ func TestErasingOtherAuthorsStrokes(t *testing.T) {
 	if _, err := l.Replace(ink.PageBounds{}, []string{"s1"}, nil, "binh"); refusalCode(err) != "not_allowed" {
 		t.Errorf("somebody else's, in pieces: %v", err)
 	}
-	if b, err := l.Remove([]string{"s1", "gone", "s1"}, "binh", true); err != nil || !reflect.DeepEqual(b, ink.StrokesErased{IDs: []string{"s1"}}) {
+	b, err := l.Remove([]string{"s1", "gone", "s1"}, "binh", true)
+	if err != nil || !reflect.DeepEqual(b, ink.StrokesErased{IDs: []string{"s1"}}) {
 		t.Errorf("by the chair: %v, %v", b, err)
 	}
 	if b, err := l.Remove([]string{"gone"}, "binh", false); b != nil || err != nil {
@@ -239,7 +244,8 @@ func TestReplaceStrokeWithPieces(t *testing.T) {
 	if b, err := l.Replace(ink.PageBounds{}, []string{"s1"}, pieces, "an"); b != nil || err != nil {
 		t.Errorf("the same again: %v, %v", b, err)
 	}
-	if _, err := l.Replace(ink.PageBounds{}, []string{"s1"}, []ink.Stroke{handwrittenStroke(12, 1)}, "an"); refusalCode(err) != "not_found" {
+	_, err = l.Replace(ink.PageBounds{}, []string{"s1"}, []ink.Stroke{handwrittenStroke(12, 1)}, "an")
+	if refusalCode(err) != "not_found" {
 		t.Errorf("pieces of what is gone: %v", err)
 	}
 	twice := []ink.Stroke{handwrittenStroke(13, 1), handwrittenStroke(13, 1)}
@@ -278,7 +284,8 @@ func TestLayerLimits(t *testing.T) {
 	n := 0
 	add := func(page int, by string) error {
 		s := note
-		s.ID, s.Page = fmt.Sprintf("n%d", n), page
+		s.ID = fmt.Sprintf("n%d", n)
+		s.Page = page
 		n++
 		b, err := l.Add(ink.PageBounds{}, s, by)
 		if err == nil {
@@ -308,7 +315,8 @@ func TestLayerLimits(t *testing.T) {
 	}
 	long := note
 	long.Text = string(slices.Repeat([]byte("x"), ink.MaxText))
-	l, n = ink.Layer{}, 0
+	l = ink.Layer{}
+	n = 0
 	var err error
 	for err == nil {
 		var b ink.Body
@@ -328,7 +336,8 @@ func TestFullLayerFitsIntoAMessage(t *testing.T) {
 	var l ink.Layer
 	s := newStroke("", ink.Pen, pt(1, 1), pt(2, 2))
 	for i := range ink.MaxLayerStrokes {
-		s.ID, s.Page = fmt.Sprintf("%064d", i), 1000+i%3
+		s.ID = fmt.Sprintf("%064d", i)
+		s.Page = 1000 + i%3
 		l = l.Apply(ink.StrokeAdded{Stroke: s}, fmt.Sprintf("%064d", i%2), testTime)
 	}
 	data, err := json.Marshal(l)

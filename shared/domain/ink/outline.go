@@ -222,7 +222,9 @@ func appendLeftEdge(out Polygon, v []Vertex, tolerance float64) Polygon {
 	}
 	next := directionAngle(v[0], v[1]) - math.Pi/2
 	for i := range len(v) - 1 {
-		h, a, b := next, v[i], v[i+1]
+		h := next
+		a := v[i]
+		b := v[i+1]
 		sin, cos := math.Sincos(h)
 		out = append(out, [2]float64{a.X + a.R*cos, a.Y + a.R*sin}, [2]float64{b.X + b.R*cos, b.Y + b.R*sin})
 		if i+2 >= len(v) {

@@ -44,7 +44,8 @@ func Pack(points []Point, withPressure bool) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	one, two := encodePoints(q, withPressure, 0), encodePoints(q, withPressure, flagSecondDifferences)
+	one := encodePoints(q, withPressure, 0)
+	two := encodePoints(q, withPressure, flagSecondDifferences)
 	if len(two) < len(one) {
 		one = two
 	}

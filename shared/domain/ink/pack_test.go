@@ -28,7 +28,8 @@ func genPoints(t *rapid.T) []ink.Point {
 // changes nothing more.
 func TestPackRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		points, force := genPoints(t), rapid.Bool().Draw(t, "pressure")
+		points := genPoints(t)
+		force := rapid.Bool().Draw(t, "pressure")
 		s, err := ink.Pack(points, force)
 		if err != nil {
 			t.Fatal(err)
@@ -101,7 +102,9 @@ func TestHandwritingPacksCompactly(t *testing.T) {
 		"as it comes": func(p []ink.Point) []ink.Point { return p },
 		"as kept":     func(p []ink.Point) []ink.Point { return ink.Simplify(smooth(p), ink.SimplifyTolerance) },
 	} {
-		bytes, points, raw := 0, 0, 0
+		bytes := 0
+		points := 0
+		raw := 0
 		for seed := range uint64(200) {
 			from := simulateHandwriting(seed, 1+int(seed%6), 6+float64(seed%5)*1.5)
 			p := prepare(from)

@@ -20,13 +20,16 @@ func (l Layer) MapStrokes(move func(Stroke) (placed Stroke, there bool)) Layer {
 			}
 			if there {
 				fresh = append(fresh, k)
-				out.strokeCount, out.sizeBytes = out.strokeCount+1, out.sizeBytes+k.sizeBytes
+				out.strokeCount = out.strokeCount + 1
+				out.sizeBytes = out.sizeBytes + k.sizeBytes
 				out.strokeCountByPage[k.Page]++
 				out.strokeCountByAuthor[k.Author]++
 			}
 		}
-		if out.strokeBuckets[b] = all; changed {
-			out.strokeBuckets[b], same = fresh, false
+		out.strokeBuckets[b] = all
+		if changed {
+			out.strokeBuckets[b] = fresh
+			same = false
 		}
 	}
 	if same {

@@ -45,12 +45,15 @@ func edgeError(p, a, b Point) float64 {
 func douglasPeucker(points []Point, keep []bool, maxError float64) {
 	stack := [][2]int{{0, len(points) - 1}}
 	for len(stack) > 0 {
-		from, to := stack[len(stack)-1][0], stack[len(stack)-1][1]
+		from := stack[len(stack)-1][0]
+		to := stack[len(stack)-1][1]
 		stack = stack[:len(stack)-1]
-		worst, far := 0, maxError
+		worst := 0
+		far := maxError
 		for i := from + 1; i < to; i++ {
 			if d := edgeError(points[i], points[from], points[to]); d > far {
-				worst, far = i, d
+				worst = i
+				far = d
 			}
 		}
 		if worst > 0 {
@@ -67,7 +70,8 @@ func restoreDeviatingPoints(points []Point, keep []bool, maxError float64) bool 
 	var index []int
 	for i, k := range keep {
 		if k {
-			kept, index = append(kept, points[i]), append(index, i)
+			kept = append(kept, points[i])
+			index = append(index, i)
 		}
 	}
 	changed := false
@@ -89,10 +93,12 @@ func restoreDeviatingPoints(points []Point, keep []bool, maxError float64) bool 
 // mostDeviatingPointIndex compares the original points of one segment with the drawn curve. It returns the index of
 // the removed point to restore, or 0 if none is needed.
 func mostDeviatingPointIndex(original, drawn []Point, maxError float64) int {
-	worst, far := 0, maxError
+	worst := 0
+	far := maxError
 	for i := 1; i < len(original)-1; i++ {
 		if d := distanceToPolyline(original[i], drawn); d > far {
-			worst, far = i, d
+			worst = i
+			far = d
 		}
 	}
 	if worst > 0 {
@@ -100,7 +106,8 @@ func mostDeviatingPointIndex(original, drawn []Point, maxError float64) int {
 	}
 	for _, p := range drawn {
 		if d := distanceToPolyline(p, original); d > far {
-			far, worst = d, nearestPointIndex(original, p)
+			far = d
+			worst = nearestPointIndex(original, p)
 		}
 	}
 	return worst
@@ -109,10 +116,12 @@ func mostDeviatingPointIndex(original, drawn []Point, maxError float64) int {
 // nearestPointIndex returns the index of the element of points that is closest to p. The first and last elements are
 // not considered.
 func nearestPointIndex(points []Point, p Point) int {
-	best, minDist := 1, math.Inf(1)
+	best := 1
+	minDist := math.Inf(1)
 	for i := 1; i < len(points)-1; i++ {
 		if d := math.Hypot(points[i].X-p.X, points[i].Y-p.Y); d < minDist {
-			best, minDist = i, d
+			best = i
+			minDist = d
 		}
 	}
 	return best

@@ -79,7 +79,8 @@ func TestSmallLetterKeepsItsShape(t *testing.T) {
 		t.Errorf("the letter strays by %.2f mm", far/mm)
 	}
 	packed := newStroke("a", ink.Pen, kept...)
-	box, r := packed.Bounds(), packed.Thickness()/2
+	box := packed.Bounds()
+	r := packed.Thickness() / 2
 	for name, side := range map[string]float64{"width": box.MaxX - box.MinX, "height": box.MaxY - box.MinY} {
 		if got := (side - 2*r) / mm; got < 1.85 || got > 2.1 {
 			t.Errorf("its %s is %.2f mm, was 2", name, got)
@@ -206,7 +207,8 @@ func TestNormalizeRejectsInvalidStrokes(t *testing.T) {
 		}
 	}
 	s := good
-	s.Author, s.At = "somebody else", 5
+	s.Author = "somebody else"
+	s.At = 5
 	if got, err := s.Normalize(); err != nil || got.Author != "" || got.At != 0 {
 		t.Errorf("what only the server says was kept: %v, %v", got, err)
 	}
@@ -267,7 +269,8 @@ func TestShapePaths(t *testing.T) {
 		t.Errorf("rect: %v", p)
 	}
 	e := newStroke("", ink.Ellipse, pt(50, 30), pt(10, 10))
-	b, half := e.Bounds(), e.Thickness()/2
+	b := e.Bounds()
+	half := e.Thickness() / 2
 	if math.Abs(b.MinX-(10-half)) > 0.1 || math.Abs(b.MaxY-(30+half)) > 0.1 {
 		t.Errorf("ellipse: %v", b)
 	}

@@ -25,7 +25,9 @@ const minSampleMillis = 4
 // Next returns the smoothed point. The first point is returned unchanged.
 func (f *OneEuroFilter) Next(p Point) Point {
 	if !f.started {
-		f.started, f.lastFiltered, f.lastRaw = true, p, p
+		f.started = true
+		f.lastFiltered = p
+		f.lastRaw = p
 		return p
 	}
 	dt := float64(max(p.Millis-f.lastRaw.Millis, minSampleMillis)) / 1000
@@ -66,7 +68,10 @@ func appendCurveSegment(out, points []Point, i int, tolerance float64) []Point {
 	for k := 1; k < n; k++ {
 		u := float64(k) / float64(n)
 		v := 1 - u
-		w0, w1, w2, w3 := v*v*v, 3*v*v*u, 3*v*u*u, u*u*u
+		w0 := v * v * v
+		w1 := 3 * v * v * u
+		w2 := 3 * v * u * u
+		w3 := u * u * u
 		out = append(out, Point{
 			X:        w0*a.X + w1*c1.X + w2*c2.X + w3*b.X,
 			Y:        w0*a.Y + w1*c1.Y + w2*c2.Y + w3*b.Y,
@@ -87,7 +92,9 @@ func controlPoints(points []Point, i int) (c1, c2 Point) {
 	if i+2 < len(points) {
 		after = points[i+2]
 	}
-	d1, d2, d3 := centripetalDistance(before, a), centripetalDistance(a, b), centripetalDistance(b, after)
+	d1 := centripetalDistance(before, a)
+	d2 := centripetalDistance(a, b)
+	d3 := centripetalDistance(b, after)
 	c1, c2 = a, b
 	if d1 > 0 && d2 > 0 {
 		m := 3 * d1 * (d1 + d2)

@@ -90,7 +90,8 @@ func (s State) SpokeWhileAbsent() (out []PersonID) {
 
 // actionsIn returns what each person did in an existing sitting, as far as the loaded streams show.
 func (s State) actionsIn(number int) map[PersonID][]action {
-	x, out := s.Sittings[number-1], map[PersonID][]action{}
+	x := s.Sittings[number-1]
+	out := map[PersonID][]action{}
 	add := func(who PersonID, code Code, at time.Time) {
 		if who != "" && x.includes(at) {
 			out[who] = append(out[who], action{refusal: code, from: at, to: at})

@@ -222,11 +222,13 @@ func (d *decision) addItem(c AddItem) error {
 		return err
 	}
 	parent := d.state.Items[c.Parent]
-	if e.Inherited = parent.Restricted && !e.Wider && slices.Equal(e.Audience, parent.Audience); !e.Restricted {
+	e.Inherited = parent.Restricted && !e.Wider && slices.Equal(e.Audience, parent.Audience)
+	if !e.Restricted {
 		e.Details = details
 	}
 	if d.state.Phase != Draft {
-		if e.Number = d.numberForInsertedItem(c.Parent, c.Before); e.Number == "" {
+		e.Number = d.numberForInsertedItem(c.Parent, c.Before)
+		if e.Number == "" {
 			return newRefusal(TooMany, "items at one number")
 		}
 	}
@@ -388,7 +390,9 @@ func (s State) applyAgenda(e Event) State {
 		return s.applyItemAdded(b, e.At)
 	case ItemChanged:
 		if i, ok := s.Items[b.ID]; ok {
-			i.Kind, i.Details, i.Minutes = b.Type, b.Details, b.Minutes
+			i.Kind = b.Type
+			i.Details = b.Details
+			i.Minutes = b.Minutes
 			return s.withItem(i)
 		}
 	case ItemMoved:
@@ -397,8 +401,11 @@ func (s State) applyAgenda(e Event) State {
 		return s.applyItemRemoved(b)
 	case AudienceSet:
 		if i, ok := s.Items[b.ID]; ok {
-			i.Restricted, i.Audience, i.Details = b.Restricted, b.Audience, b.Details
-			i.Wider, i.Inherited = b.Wider && i.Parent != "", b.Inherited
+			i.Restricted = b.Restricted
+			i.Audience = b.Audience
+			i.Details = b.Details
+			i.Wider = b.Wider && i.Parent != ""
+			i.Inherited = b.Inherited
 			return s.withItem(i)
 		}
 	case ItemStateSet:
@@ -421,7 +428,9 @@ func (s State) applyItemAdded(b ItemAdded, at time.Time) State {
 		item.AddedAt = at
 	}
 	if s.canBeParent(b.Parent, b.ID) {
-		item.Parent, item.Wider, item.Inherited = b.Parent, b.Wider, b.Inherited
+		item.Parent = b.Parent
+		item.Wider = b.Wider
+		item.Inherited = b.Inherited
 	}
 	s = s.withItem(item)
 	s.Agenda = s.agendaWithItemPlaced(b.ID, item.Parent, b.Before)

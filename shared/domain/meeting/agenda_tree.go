@@ -182,7 +182,8 @@ func (d *decision) checkPlacement(parent, id, before ItemID) error {
 // numberForInsertedItem returns the number for an item added after publication: "7a" after 7, then "7b"; "0a" at the
 // front; "7.1a" after 7.1. An item at the end gets the next free number. It returns "" if no letter is left.
 func (d *decision) numberForInsertedItem(parent, before ItemID) string {
-	siblings, prefix := d.state.siblings(parent), ""
+	siblings := d.state.siblings(parent)
+	prefix := ""
 	if parent != "" {
 		prefix = d.state.ItemNumber(parent) + "."
 	} else if p := d.state.Items[before].Parent; p != "" {
@@ -339,7 +340,8 @@ func (s State) applyItemMoved(b ItemMoved) State {
 		return s
 	}
 	if parent := s.Items[b.Parent]; b.Parent != item.Parent {
-		item.Parent, item.Inherited = b.Parent, parent.Restricted && !item.Wider && slices.Equal(item.Audience, parent.Audience)
+		item.Parent = b.Parent
+		item.Inherited = parent.Restricted && !item.Wider && slices.Equal(item.Audience, parent.Audience)
 	}
 	if b.Parent == "" {
 		item.Wider = false
@@ -358,7 +360,8 @@ func (s State) applyItemRemoved(b ItemRemoved) State {
 	}
 	for _, id := range s.SubItems(b.ID) {
 		child := s.Items[id]
-		child.Parent, child.Wider = "", false
+		child.Parent = ""
+		child.Wider = false
 		s = s.withItem(child)
 	}
 	s.Agenda = without(s.Agenda, b.ID)

@@ -134,7 +134,8 @@ func TestMovingUnderRestrictedItemRestrictsSubItem(t *testing.T) {
 func TestRestrictingAnItemRestrictsItsSubItems(t *testing.T) {
 	w := newDraftWithSubItem(t)
 	w.mustDo(t, secretary, meeting.SetAudience{ID: "alpha", Restricted: true, Audience: []meeting.PersonID{chair}})
-	if i := w.state.Items["delta"]; !i.Restricted || i.Details.Title != "" || !slices.Equal(i.Audience, []meeting.PersonID{chair, secretary}) {
+	i := w.state.Items["delta"]
+	if !i.Restricted || i.Details.Title != "" || !slices.Equal(i.Audience, []meeting.PersonID{chair, secretary}) {
 		t.Errorf("%+v", i)
 	}
 }
@@ -145,7 +146,8 @@ func TestSubItemFollowsItsParentUnlessItIsNarrower(t *testing.T) {
 		w.mustDo(t, secretary, meeting.SetAudience{ID: id, Restricted: true, Audience: audience})
 	}
 	restrict("alpha")
-	if restrict("alpha", chair); !slices.Contains(w.state.Items["delta"].Audience, chair) {
+	restrict("alpha", chair)
+	if !slices.Contains(w.state.Items["delta"].Audience, chair) {
 		t.Error("the chair was added to the parent only")
 	}
 	w.mustDo(t, secretary, meeting.AddItem{ID: "later", Parent: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Phụ lục"},
@@ -164,7 +166,8 @@ func TestSubItemFollowsItsParentUnlessItIsNarrower(t *testing.T) {
 	w.mustDo(t, secretary, meeting.ChangeItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	restrict("delta")
 	restrict("alpha") // by mistake; now both lists are equal
-	if restrict("alpha", chair, member); len(w.state.Items["delta"].Audience) != 1 {
+	restrict("alpha", chair, member)
+	if len(w.state.Items["delta"].Audience) != 1 {
 		t.Error("a narrower sub-item was opened")
 	}
 }
@@ -273,7 +276,8 @@ func TestSubItemsAreWithdrawnAndReinstatedWithParent(t *testing.T) {
 func TestTheAgendaStaysATree(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		runRandomCommands(rt, t, func(w *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
-			s, last := w.state, meeting.ItemID("")
+			s := w.state
+			last := meeting.ItemID("")
 			if len(s.Agenda) != len(s.Items) {
 				rt.Fatalf("%d in order, %d items", len(s.Agenda), len(s.Items))
 			}
@@ -328,7 +332,8 @@ func TestBareHeadingNeedNotBeStartedAndHasNoMinutes(t *testing.T) { // [C13]
 	if got := w.state.Items["group"].State; got != meeting.Done || hasMinutes() {
 		t.Errorf("the heading is %s; has minutes: %t", got, hasMinutes())
 	}
-	if w.mustDo(t, chair, meeting.SetItemState{Item: "group", To: meeting.Running}); !hasMinutes() {
+	w.mustDo(t, chair, meeting.SetItemState{Item: "group", To: meeting.Running})
+	if !hasMinutes() {
 		t.Error("a heading that is discussed has no minutes")
 	}
 }

@@ -55,7 +55,8 @@ func (s State) applyMeetingStreamEvent(e Event) State {
 	case ClockDoubted, ClockCorrected:
 		return s.applyClockEvent(b)
 	case MeetingTakenOver:
-		s.TakenOver, s.IsUnitDraft = AdminTakeoverRecord{e.By, e.At}, false
+		s.TakenOver = AdminTakeoverRecord{e.By, e.At}
+		s.IsUnitDraft = false
 	case official.Event:
 		s.Official = s.Official.Apply(b, e.action())
 	case MeetingDiscarded:

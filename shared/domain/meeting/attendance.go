@@ -61,7 +61,8 @@ func (s State) QuorumOf(register attendance.Register, rule poll.Rule) attendance
 			seats[p.StandInFor] = true
 		}
 	}
-	q.Present, q.Needed = len(seats), rule.Quorum.MinimumCountOutOf(q.Members)
+	q.Present = len(seats)
+	q.Needed = rule.Quorum.MinimumCountOutOf(q.Members)
 	return q
 }
 
@@ -113,7 +114,8 @@ func (d *decision) recordPresence(c RecordPresence) error {
 	if err := d.checkPresenceMayBeRecorded(); err != nil {
 		return err
 	}
-	sheet, sitting := d.state.Attendance, c.Sitting
+	sheet := d.state.Attendance
+	sitting := c.Sitting
 	if sitting > 0 && sitting <= len(d.state.Sittings) && (sitting < len(d.state.Sittings) || !d.state.isSittingInProgress()) {
 		sheet = d.state.Sittings[sitting-1].Attendance
 	} else {
@@ -138,7 +140,8 @@ func (d *decision) recordPresence(c RecordPresence) error {
 // is refused.
 func (d *decision) markAbsent(people []PersonID, sitting int) error {
 	number := cmp.Or(sitting, len(d.state.Sittings))
-	actions, attended := d.state.actionsIn(number), d.state.AttendanceAt(number)
+	actions := d.state.actionsIn(number)
+	attended := d.state.AttendanceAt(number)
 	marks := map[attendance.Presence][]PersonID{}
 	for _, who := range people {
 		switch {
@@ -216,7 +219,8 @@ func (s State) RollCall(sitting int) attendance.Register {
 // running item count too.
 func (s State) IsPresent(who PersonID) bool {
 	p, takesPart := s.People[who]
-	last, visit := s.Attendance.LatestEntry(who), s.Items[s.Current].Guests.LatestEntry(who)
+	last := s.Attendance.LatestEntry(who)
+	visit := s.Items[s.Current].Guests.LatestEntry(who)
 	if p.HasRole(Guest) && visit.As.ValidForSitting() && !visit.At.Before(last.At) {
 		last = visit
 	}

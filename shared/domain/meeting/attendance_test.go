@@ -28,7 +28,8 @@ func committeeRule(t *testing.T) poll.Rule {
 
 // With three members, the two-thirds quorum is two.
 func TestSittingRecordsQuorum(t *testing.T) {
-	w, rule := newPublishedMeeting(t), committeeRule(t)
+	w := newPublishedMeeting(t)
+	rule := committeeRule(t)
 	w.mustDo(t, chair, meeting.RecordPresence{As: attendance.Present})
 	w.mustDo(t, secondSecretary, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.AttendsByPhone})
 	w.mustDo(t, delegate, checkIn())
@@ -51,7 +52,8 @@ func TestSittingRecordsQuorum(t *testing.T) {
 	if s.Quorum != (attendance.Quorum{Members: 3, Present: 1, Needed: 2}) || s.Rule.Set != poll.RuleSetCommittee {
 		t.Errorf("the record of the opening is %+v, %+v", s.Quorum, s.Rule)
 	}
-	if got := s.Attendance.LatestEntry(member); got.As != attendance.Left || len(s.Attendance[member]) != 2 || len(w.state.Attendance) != 0 {
+	got := s.Attendance.LatestEntry(member)
+	if got.As != attendance.Left || len(s.Attendance[member]) != 2 || len(w.state.Attendance) != 0 {
 		t.Errorf("the member's last mark is %+v, and the next sheet has %v", got, w.state.Attendance)
 	}
 }
@@ -83,7 +85,8 @@ func TestCheckingInSeveralPeopleIsIdempotent(t *testing.T) {
 	if got := w.state.Attendance.LatestEntry(member); got.By != member {
 		t.Errorf("the member's own word became %s's", got.By)
 	}
-	if e := w.mustDo(t, secondSecretary, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Absent}); e[0].For != viceChair || w.state.Attendance.LatestEntry(viceChair).As != attendance.Absent {
+	e := w.mustDo(t, secondSecretary, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Absent})
+	if e[0].For != viceChair || w.state.Attendance.LatestEntry(viceChair).As != attendance.Absent {
 		t.Errorf("for somebody else: %+v", e)
 	}
 }
@@ -136,7 +139,8 @@ func TestCheckInBeforeWindowIsRefused(t *testing.T) {
 // A check-in that reaches the server late applies to the sitting for which it was sent. It must not mark the person as
 // present at the next morning's sitting.
 func TestDelayedPresenceAppliesToItsSitting(t *testing.T) {
-	w, rule := newMeetingBeforeRollCall(t), committeeRule(t)
+	w := newMeetingBeforeRollCall(t)
+	rule := committeeRule(t)
 	w.mustDo(t, chair, meeting.EndSitting{})
 	ended := w.state.Sittings[0].Ended
 	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Present, Sitting: 1})
@@ -167,7 +171,8 @@ func TestLateAttendanceCommandKeepsExistingRecords(t *testing.T) {
 }
 
 func TestStandInCountsForQuorumIfRuleAllows(t *testing.T) {
-	w, rule := newPublishedMeeting(t), committeeRule(t)
+	w := newPublishedMeeting(t)
+	rule := committeeRule(t)
 	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Đại biểu", StandInFor: viceChair}})
 	w.mustDo(t, secretary, checkIn(chair, delegate))
 	if got := w.state.Quorum(rule).Present; got != 1 {

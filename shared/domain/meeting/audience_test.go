@@ -116,14 +116,21 @@ func withMarkerTexts(c meeting.Command, n int) (meeting.Command, meeting.ItemID,
 		c.Reason = mark("reason")
 		return c, c.Item, []string{c.Reason}
 	case meeting.AttachDocument:
-		c.Title, c.Type, c.Name = mark("document"), mark("type"), mark("file")
-		c.Pages, c.Bytes = 5, 5
+		c.Title = mark("document")
+		c.Type = mark("type")
+		c.Name = mark("file")
+		c.Pages = 5
+		c.Bytes = 5
 		return c, c.Item, []string{c.Title, c.Type, c.Name, c.Hash}
 	case meeting.ReplaceDocument:
-		c.Name, c.Pages, c.Bytes = mark("file"), 5, 5
+		c.Name = mark("file")
+		c.Pages = 5
+		c.Bytes = 5
 		return c, c.Item, []string{c.Name, c.Hash}
 	case meeting.Submit:
-		c.Name, c.Pages, c.Bytes = mark("paper"), 5, 5
+		c.Name = mark("paper")
+		c.Pages = 5
+		c.Bytes = 5
 		return c, c.Item, []string{c.Name, c.Hash}
 	case meeting.ReturnSubmission:
 		c.Text = mark("returned")
@@ -153,7 +160,8 @@ func withMarkerTexts(c meeting.Command, n int) (meeting.Command, meeting.ItemID,
 		c.Reason = mark("absence")
 		return c, "beta", []string{c.Reason}
 	case meeting.RequestService:
-		c.Type, c.Text = secretariat.ServiceKindQuestion, mark("call")
+		c.Type = secretariat.ServiceKindQuestion
+		c.Text = mark("call")
 		return c, "beta", []string{c.Text}
 	case meeting.Announce:
 		if c.Item == "" && c.To == "" {

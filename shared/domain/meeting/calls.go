@@ -203,11 +203,14 @@ func (d *decision) announce(c Announce) error {
 	case c.To != "" && (d.state.People[c.To].Person == "" || d.state.IsProjector(c.To)):
 		return newRefusal(NotFound, "to")
 	}
-	stream, all := MeetingStream(), d.state.Announcements
+	stream := MeetingStream()
+	all := d.state.Announcements
 	if c.Item != "" {
-		stream, all = ItemStream(c.Item), d.state.Contents[c.Item].Announcements
+		stream = ItemStream(c.Item)
+		all = d.state.Contents[c.Item].Announcements
 	} else if c.To != "" {
-		stream, all = InboxStream(c.To), d.state.Inboxes[c.To].Announcements
+		stream = InboxStream(c.To)
+		all = d.state.Inboxes[c.To].Announcements
 	}
 	if old, there := all.Find(c.Notice); there {
 		if old.By == d.actor.Person && old.Text == body {

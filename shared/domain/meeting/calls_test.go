@@ -39,7 +39,8 @@ func TestRequesterSeesServiceState(t *testing.T) { // [C31]
 	}
 	w.mustDo(t, delegate, meeting.RequestService{Call: "c2", Type: secretariat.ServiceKindQuestion, Text: "Tài liệu mục 5 ở đâu?"})
 	for _, e := range w.events {
-		if _, called := e.Body.(meeting.ServiceRequested); called && e.Stream != meeting.SecretariatStream("") && e.Stream != meeting.InboxStream(delegate) {
+		_, called := e.Body.(meeting.ServiceRequested)
+		if called && e.Stream != meeting.SecretariatStream("") && e.Stream != meeting.InboxStream(delegate) {
 			t.Errorf("others read %+v", e)
 		}
 	}
@@ -48,7 +49,8 @@ func TestRequesterSeesServiceState(t *testing.T) { // [C31]
 		t.Errorf("seen: %q", got)
 	}
 	w.mustDo(t, secretary, meeting.SetServiceState{Call: "c1", State: secretariat.ServiceRequestDone})
-	if late := w.mustDo(t, delegate, meeting.SetServiceState{Call: "c1", State: secretariat.ServiceRequestWithdrawn}); len(late) != 0 || serviceState(w, delegate, "c1") != secretariat.ServiceRequestDone {
+	late := w.mustDo(t, delegate, meeting.SetServiceState{Call: "c1", State: secretariat.ServiceRequestWithdrawn})
+	if len(late) != 0 || serviceState(w, delegate, "c1") != secretariat.ServiceRequestDone {
 		t.Error("what is done is withdrawn")
 	}
 	wantRefusal(t, w, member, meeting.SetServiceState{Call: "c2", State: secretariat.ServiceRequestWithdrawn}, meeting.NotAllowed)
@@ -77,7 +79,8 @@ func TestServiceRequestAndAnnouncementLimits(t *testing.T) { // [C31] [C32]
 		w.mustDo(t, delegate, meeting.RequestService{Call: secretariat.ServiceRequestID(fmt.Sprint(n)), Type: secretariat.ServiceKindQuestion, Text: fmt.Sprint(n)})
 		w.mustDo(t, chair, meeting.Announce{Notice: secretariat.AnnouncementID(fmt.Sprint(n)), Text: fmt.Sprint(n)})
 	}
-	call, tell := meeting.RequestService{Call: "more", Type: secretariat.ServiceKindPen}, meeting.Announce{Notice: "more", Text: "Nữa"}
+	call := meeting.RequestService{Call: "more", Type: secretariat.ServiceKindPen}
+	tell := meeting.Announce{Notice: "more", Text: "Nữa"}
 	wantRefusal(t, w, delegate, call, meeting.TooMany)
 	wantRefusal(t, w, chair, tell, meeting.TooMany)
 	w.mustDo(t, member, call) // the limit is per person
@@ -98,7 +101,10 @@ func TestAnnouncementReachesOnlyItsRecipients(t *testing.T) { // [C32]
 	}
 	wantRefusal(t, w, chair, meeting.Announce{Notice: "d", Item: "beta", Text: "Chưa mời"}, meeting.NotFound)
 	wantRefusal(t, w, chair, meeting.Announce{Notice: "d", To: meetingProjector, Text: "Màn hình"}, meeting.NotFound)
-	if all, item, mine := w.state.Announcements, w.state.Contents["alpha"].Announcements, w.state.Inboxes[member].Announcements; len(all) != 1 || len(item) != 1 || len(mine) != 1 ||
+	all := w.state.Announcements
+	item := w.state.Contents["alpha"].Announcements
+	mine := w.state.Inboxes[member].Announcements
+	if len(all) != 1 || len(item) != 1 || len(mine) != 1 ||
 		mine[0].By != secondSecretary || !mine[0].At.Before(w.now.Add(time.Second)) {
 		t.Errorf("%+v, %+v, %+v", all, item, mine)
 	}

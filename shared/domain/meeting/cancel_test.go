@@ -123,7 +123,9 @@ func TestRescheduleMovesDeadlinesOfAdvanceVotes(t *testing.T) { // [C39]
 	w := newPublishedMeeting(t)
 	w.mustDo(t, secretary, meeting.Reschedule{Starts: day(10), Reason: "Bão"})
 	plan := w.state.Contents["alpha"].Votes[0].Plan
-	plan.InAdvance, plan.Seconds, plan.AutoClose = true, 0, false
+	plan.InAdvance = true
+	plan.Seconds = 0
+	plan.AutoClose = false
 	for id, until := range map[meeting.VoteID]time.Time{"prepared": day(8), "open": day(8), "afterwards": day(12)} {
 		plan.Until = until
 		w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: id, Plan: plan})
@@ -132,7 +134,9 @@ func TestRescheduleMovesDeadlinesOfAdvanceVotes(t *testing.T) { // [C39]
 	for _, step := range []struct{ start, prepared, open int }{{11, 9, 9}, {5, 3, 9}, {1, 3, 9}} {
 		w.mustDo(t, secretary, meeting.Reschedule{Starts: day(step.start), Reason: "Bão"})
 		vote := func(id meeting.VoteID) meeting.Voting { v, _ := w.state.Contents["alpha"].FindVote(id); return v }
-		prepared, open, afterwards := vote("prepared").Plan.Until, vote("open").Deadline, vote("afterwards").Plan.Until
+		prepared := vote("prepared").Plan.Until
+		open := vote("open").Deadline
+		afterwards := vote("afterwards").Plan.Until
 		if !prepared.Equal(day(step.prepared)) || !open.Equal(day(step.open)) || !afterwards.Equal(day(12)) {
 			t.Errorf("%+v: deadlines are %v, %v and %v", step, prepared, open, afterwards)
 		}
@@ -171,7 +175,8 @@ func TestInvitationToCancelledMeetingTakesNoFurtherStep(t *testing.T) { // [C38]
 		w := newPublishedMeeting(t)
 		who := secretary
 		for range 20 {
-			if who = secretary; !w.state.NextOfficialStep(who, ref, w.now).NeedsAction() {
+			who = secretary
+			if !w.state.NextOfficialStep(who, ref, w.now).NeedsAction() {
 				who = chair
 			}
 			next := w.state.NextOfficialStep(who, ref, w.now)
@@ -241,7 +246,8 @@ func TestMeetingThatNeverHadADateIsNotPostponedByANewPlace(t *testing.T) { // [C
 	w := newDraftMeeting(t)
 	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: w.state.Title}})
 	w.mustDo(t, secretary, meeting.Publish{})
-	if w.mustDo(t, secretary, meeting.Reschedule{Place: "Hội trường B", Reason: "Sửa hội trường"}); w.state.IsPostponed() {
+	w.mustDo(t, secretary, meeting.Reschedule{Place: "Hội trường B", Reason: "Sửa hội trường"})
+	if w.state.IsPostponed() {
 		t.Error("the meeting counts as postponed")
 	}
 }

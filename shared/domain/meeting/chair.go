@@ -232,7 +232,8 @@ func (d *decision) rightsToActForChair(c AllowActing) (mayConsent, mayActWithout
 func (d *decision) allowActingForChair(c AllowActing) error {
 	p, ok := d.state.People[c.Person]
 	consents, covers, stops := d.rightsToActForChair(c)
-	acting, covering := slices.Contains(d.state.ActingSecretaries, c.Person), slices.Contains(d.state.ActingWithoutConsent, c.Person)
+	acting := slices.Contains(d.state.ActingSecretaries, c.Person)
+	covering := slices.Contains(d.state.ActingWithoutConsent, c.Person)
 	switch {
 	case !consents && !stops && !covers:
 		return newRefusal(NotAllowed, c.Kind())
@@ -274,6 +275,7 @@ func (s State) applyActingForChair(e Event) State {
 }
 
 func (s State) withoutActingSecretary(who PersonID) State {
-	s.ActingSecretaries, s.ActingWithoutConsent = without(s.ActingSecretaries, who), without(s.ActingWithoutConsent, who)
+	s.ActingSecretaries = without(s.ActingSecretaries, who)
+	s.ActingWithoutConsent = without(s.ActingWithoutConsent, who)
 	return s
 }

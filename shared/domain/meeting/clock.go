@@ -47,7 +47,8 @@ func (s State) applyClockEvent(body Body) State {
 	case ClockDoubted:
 		s.ClockPeriods = append(slices.Clip(s.ClockPeriods), b.Period)
 	case ClockCorrected:
-		if s.ClockPeriods = slices.DeleteFunc(slices.Clone(s.ClockPeriods), func(p string) bool { return p == b.Period }); len(s.ClockPeriods) == 0 {
+		s.ClockPeriods = slices.DeleteFunc(slices.Clone(s.ClockPeriods), func(p string) bool { return p == b.Period })
+		if len(s.ClockPeriods) == 0 {
 			s.ClockPeriods = nil // as after decoding
 		}
 	}
@@ -80,7 +81,8 @@ func CorrectTimes(events []Event) []Event {
 			continue // it has the time at which the error was known
 		}
 		if by := correctionByPeriod[open.Period]; by != 0 {
-			out[i].At, out[i].Body = e.At.Add(by), s.shiftBody(e, func(t time.Time) time.Time {
+			out[i].At = e.At.Add(by)
+			out[i].Body = s.shiftBody(e, func(t time.Time) time.Time {
 				if t.Before(open.Since) { // zero, or from before the doubt
 					return t
 				}

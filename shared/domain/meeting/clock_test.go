@@ -31,7 +31,8 @@ func TestEveryTimeInAnEventIsCorrectedOrKept(t *testing.T) { // [E15]
 			unchanged = append(unchanged, kind)
 		}
 	}
-	if slices.Sort(unchanged); !slices.Equal(unchanged, slices.Sorted(slices.Values(kept))) {
+	slices.Sort(unchanged)
+	if !slices.Equal(unchanged, slices.Sorted(slices.Values(kept))) {
 		t.Errorf("these kinds keep a time:\n%q\nwant\n%q", unchanged, kept)
 	}
 }
@@ -53,7 +54,8 @@ func TestEachPeriodGetsItsOwnCorrection(t *testing.T) { // [E15]
 	}
 	var got []int
 	for _, e := range meeting.CorrectTimes(log) {
-		if got = append(got, e.At.Hour()); e.Body.Kind() == (meeting.NoteTaken{}).Kind() {
+		got = append(got, e.At.Hour())
+		if e.Body.Kind() == (meeting.NoteTaken{}).Kind() {
 			got = append(got, -e.Body.(meeting.NoteTaken).At.Hour())
 		}
 	}

@@ -86,7 +86,8 @@ func (c Content) applyConclusion(e Event) (Content, bool) {
 		}
 		c.Conclusions = slices.Clone(c.Conclusions)
 		it := &c.Conclusions[b.Number-1]
-		it.ApprovedAt, it.ApprovedBy = e.At, cmp.Or(e.For, e.By)
+		it.ApprovedAt = e.At
+		it.ApprovedBy = cmp.Or(e.For, e.By)
 	}
 	return c, true
 }

@@ -69,13 +69,18 @@ func consultationEventBodies() []Body {
 func (c Consultation) apply(e Event) Consultation {
 	switch b := e.Body.(type) {
 	case ConsultationPlanned:
-		c.Note, c.Workdays = b.Note, b.Workdays
+		c.Note = b.Note
+		c.Workdays = b.Workdays
 	case ConsultationSubmitted:
-		c.Submissions, c.IsSubmitted, c.ReturnReason = c.Submissions+1, true, ""
+		c.Submissions = c.Submissions + 1
+		c.IsSubmitted = true
+		c.ReturnReason = ""
 	case ConsultationReturned:
-		c.IsSubmitted, c.ReturnReason = false, b.Reason
+		c.IsSubmitted = false
+		c.ReturnReason = b.Reason
 	case ConsultationSent:
-		c.IsSubmitted, c.Sent = false, e.action()
+		c.IsSubmitted = false
+		c.Sent = e.action()
 	case ConsultationReported:
 		c.ReportedIn = b.Meeting
 	}

@@ -122,7 +122,8 @@ func (d *decision) answerConsultation(c AnswerConsultation) error {
 
 func (d *decision) normalizeAnswer(c AnswerConsultation) (secretariat.Answer, error) {
 	out := secretariat.Answer{Person: d.actor.Person, At: d.now.UTC(), Late: !d.acceptsAnswers()}
-	questions, textLength := d.state.ConsultationQuestions(), 0
+	questions := d.state.ConsultationQuestions()
+	textLength := 0
 	if len(c.Ballots) != len(questions) {
 		return out, newRefusal(Invalid, "ballots")
 	}
@@ -134,7 +135,8 @@ func (d *decision) normalizeAnswer(c AnswerConsultation) (secretariat.Answer, er
 		if v.Plan.Poll.Options[ballot.Marks[0]].Side == poll.Neutral && ballot.Remark == "" && c.File.Hash == "" {
 			return out, newRefusal(NeedsReason, "remark") // another opinion must be stated somewhere
 		}
-		out.Ballots, textLength = append(out.Ballots, ballot), textLength+utf8.RuneCountInString(ballot.Remark)
+		out.Ballots = append(out.Ballots, ballot)
+		textLength = textLength + utf8.RuneCountInString(ballot.Remark)
 	}
 	if textLength > MaxAnswerText {
 		return out, newRefusal(Invalid, "remark")
@@ -197,8 +199,10 @@ func (d *decision) signAnswer(c SignOfficial) error {
 	case len(c.Signatures) != 1 || c.Signatures[0].Role != official.ChairSigner:
 		return newRefusal(Invalid, "signatures")
 	}
-	a.Form.Signed, a.Form.Signature = c.File, c.Signatures[0]
-	a.Form.Signature.Name, a.Form.Signature.Issuer = cleanSignerName(a.Form.Signature.Name), cleanSignerName(a.Form.Signature.Issuer)
+	a.Form.Signed = c.File
+	a.Form.Signature = c.Signatures[0]
+	a.Form.Signature.Name = cleanSignerName(a.Form.Signature.Name)
+	a.Form.Signature.Issuer = cleanSignerName(a.Form.Signature.Issuer)
 	d.recordAnswer(a)
 	return cmp.Or(checkOfficialFile(c.File), d.checkNotErased(c.File))
 }

@@ -68,7 +68,8 @@ func (d *decision) checkConsultationEdit(c Command) error {
 	case RemoveParticipant:
 		isAllowed = isAllowed || isSent
 	case SetParticipant:
-		p, members := c.Participant, d.state.ConsultedMembers()
+		p := c.Participant
+		members := d.state.ConsultedMembers()
 		wasAsked := containsSorted(members, p.Person) || recusalIndex(d.state.firstQuestion().Roll.Recused, p.Person) >= 0
 		switch {
 		case p.IsGuest() || p.HasRole(Projector) || p.StandInFor != "":
@@ -130,7 +131,8 @@ func (d *decision) planQuestions(c PlanConsultation) error {
 		if plan.Question, ok = text.CleanParagraphs(question, 1, MaxConsultationText); !ok {
 			return newRefusal(Invalid, "questions")
 		}
-		plan.AllowLate, plan.Poll.AllowRemarks = false, true
+		plan.AllowLate = false
+		plan.Poll.AllowRemarks = true
 		if c.Rule.Set != "" {
 			plan.Poll.Rule = c.Rule
 		}
@@ -203,7 +205,8 @@ func (d *decision) sendConsultation(c SendConsultation) error {
 		return newRefusal(NotFound, "document")
 	}
 	desc := s.Description
-	desc.Starts, desc.Ends = d.now.UTC(), ConsultationDeadline(d.actor.Roster.DaysOff, d.now, s.Consultation.Workdays)
+	desc.Starts = d.now.UTC()
+	desc.Ends = ConsultationDeadline(d.actor.Roster.DaysOff, d.now, s.Consultation.Workdays)
 	d.emit("", Described{Description: desc})
 	// Someone who left the roster while the draft waited is no longer a member, and must not raise the majority.
 	for _, who := range s.ConsultedMembers() {

@@ -83,8 +83,10 @@ func setMember(who meeting.PersonID) meeting.SetParticipant {
 }
 
 func draftConsultation(t *testing.T, plan meeting.PlanConsultation) *consultation {
-	c, leader := &consultation{t: t, now: consultationStart}, setMember(chair)
-	leader.Participant.Chairman, leader.Participant.Roles = true, []meeting.Role{meeting.Chair}
+	c := &consultation{t: t, now: consultationStart}
+	leader := setMember(chair)
+	leader.Participant.Chairman = true
+	leader.Participant.Roles = []meeting.Role{meeting.Chair}
 	c.want("", secretary, meeting.Create{Description: meeting.Description{Title: "Phiếu", Purpose: meeting.ForOpinions}, Creator: meeting.Participant{Name: "Vân"}}, plan)
 	c.want(meeting.ConsultationIncomplete, secretary, meeting.SubmitConsultation{})
 	c.want("", secretary, leader, setMember(viceChair), setMember(member), setMember(delegate), setMember(invitedPerson))
@@ -155,7 +157,8 @@ func TestMemberWhoLeavesStillCounts(t *testing.T) { // [Y2]
 	c.want(meeting.AnswersMissing, secretary, meeting.CloseConsultation{})
 	c.removed = map[meeting.PersonID]bool{invitedPerson: true}
 	c.want("", secretary, meeting.CloseConsultation{})
-	first, second := c.ConsultationQuestions()[0].Result, c.ConsultationQuestions()[1].Result
+	first := c.ConsultationQuestions()[0].Result
+	second := c.ConsultationQuestions()[1].Result
 	if first.Verdict != poll.Passed || first.For != 3 || first.Base != 5 || second.Verdict != poll.Failed {
 		t.Errorf("%+v\n%+v", first, second)
 	}
@@ -177,7 +180,8 @@ func TestLateAnswerIsKeptButNotCounted(t *testing.T) { // [Y3] [Y4]
 	c.want(meeting.AnswerTooLate, member, late)
 	late.Late = true
 	c.want("", member, late)
-	if _, kept := c.Secretariat[meeting.ConsultationItem].Answers.Find(member, true); !kept || c.ConsultationStage() != meeting.StageClosed {
+	_, kept := c.Secretariat[meeting.ConsultationItem].Answers.Find(member, true)
+	if !kept || c.ConsultationStage() != meeting.StageClosed {
 		t.Errorf("kept: %t, stage %s", kept, c.ConsultationStage())
 	}
 	for _, v := range c.ConsultationQuestions() {
@@ -213,7 +217,8 @@ func TestFewAnswersDecideNothing(t *testing.T) { // [Y4]
 		}
 		c.reachDeadline()
 		r := c.ConsultationQuestions()[0].Result
-		if got := meeting.ConsultationVerdict(r).Args[0].(poll.Phrase).Key; r.Verdict != test.verdict || got != "consultation.figures."+test.figures {
+		got := meeting.ConsultationVerdict(r).Args[0].(poll.Phrase).Key
+		if r.Verdict != test.verdict || got != "consultation.figures."+test.figures {
 			t.Errorf("%v: %s, %s", test.marks, r.Verdict, got)
 		}
 	}
@@ -241,7 +246,8 @@ func TestSignatureBelongsToOneAnswer(t *testing.T) { // [Y6]
 		}
 	}
 	c.reachDeadline()
-	if documents := c.Contents[meeting.ConsultationItem].Documents; len(documents) != 1 || documents[0].LatestVersion().Hash != fakeHash("d") {
+	documents := c.Contents[meeting.ConsultationItem].Documents
+	if len(documents) != 1 || documents[0].LatestVersion().Hash != fakeHash("d") {
 		t.Errorf("published: %+v", documents)
 	}
 }
@@ -256,7 +262,8 @@ func TestBindingConsultationAsksTheWholeBody(t *testing.T) { // [Y2]
 	withoutChairman := meeting.SetParticipant{Participant: c.People[chair]}
 	withoutChairman.Participant.Chairman = false
 	for _, edit := range []meeting.Command{meeting.RemoveParticipant{Person: delegate}, setMember(guest), withoutChairman} {
-		trial, advisory := *c, plan
+		trial := *c
+		advisory := plan
 		trial.want("", secretary, edit)
 		trial.want(meeting.BodyMembersDiffer, secretary, meeting.SubmitConsultation{})
 		advisory.Rule, _ = poll.BuiltinRule(poll.RuleSetStrawPoll)

@@ -169,7 +169,8 @@ func (c CorrectAttendance) stay(sitting Sitting, now time.Time) (attendance.Stay
 	case len(c.Spans) == 0:
 		c.Spans = []attendance.Span{{}}
 	}
-	previous, end := sitting.Started.Add(-CheckInWindow), sitting.endOr(now)
+	previous := sitting.Started.Add(-CheckInWindow)
+	end := sitting.endOr(now)
 	for i, span := range c.Spans {
 		span = attendance.Span{From: span.From.UTC().Truncate(time.Millisecond), To: span.To.UTC().Truncate(time.Millisecond)}
 		validFrom := span.From.IsZero() && i == 0 || span.From.After(previous) && span.From.Before(end)
@@ -177,7 +178,8 @@ func (c CorrectAttendance) stay(sitting Sitting, now time.Time) (attendance.Stay
 		if !validFrom || !validTo {
 			return out, newRefusal(OutsideSitting, "spans")
 		}
-		out.Spans, previous = append(out.Spans, span), span.To
+		out.Spans = append(out.Spans, span)
+		previous = span.To
 	}
 	return out, nil
 }

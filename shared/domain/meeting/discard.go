@@ -36,7 +36,8 @@ type DraftDeletionRecord struct {
 func (s State) IsDiscarded() bool { return !s.Discarded.At.IsZero() }
 
 func (s State) applyMeetingDiscarded(e Event, b MeetingDiscarded) State {
-	if s.Discarded = (DraftDeletionRecord{}); !b.Undo {
+	s.Discarded = (DraftDeletionRecord{})
+	if !b.Undo {
 		s.Discarded = DraftDeletionRecord{b.Reason, e.By, e.At}
 	}
 	return s

@@ -14,12 +14,14 @@ func TestDiscardAndRestoreDraft(t *testing.T) { // [C36]
 	requestSubmissions(t, w)
 	before := w.state
 	for _, bad := range []string{"", " \n ", strings.Repeat("a", meeting.MaxReason+1), "\xff"} {
-		if _, err := meeting.Decide(w.state, actor(secretary), meeting.Discard{Reason: bad}, meetingStartTime); refusalCode(err) != meeting.Invalid {
+		_, err := meeting.Decide(w.state, actor(secretary), meeting.Discard{Reason: bad}, meetingStartTime)
+		if refusalCode(err) != meeting.Invalid {
 			t.Errorf("%.10q is a reason: %v", bad, err)
 		}
 	}
 	w.mustDo(t, secondSecretary, meeting.Discard{Reason: "Lập trùng với phiên họp tháng 11"})
-	if d := w.state.Discarded; !w.state.IsDiscarded() || d.By != secondSecretary || d.At.IsZero() || d.Reason != "Lập trùng với phiên họp tháng 11" {
+	d := w.state.Discarded
+	if !w.state.IsDiscarded() || d.By != secondSecretary || d.At.IsZero() || d.Reason != "Lập trùng với phiên họp tháng 11" {
 		t.Errorf("deleted: %+v", d)
 	}
 	if w.state.AcceptsSubmissions("alpha") || !w.state.MaySeeMeeting(secretary) || w.state.MaySeeMeeting(chair) {
@@ -34,7 +36,8 @@ func TestDiscardAndRestoreDraft(t *testing.T) { // [C36]
 			t.Errorf("%s in a deleted draft: %v", c.Kind(), err)
 		}
 	}
-	if events, err := meeting.Decide(w.state, actor(secretary), meeting.Discard{Reason: "Lần nữa"}, meetingStartTime); err != nil || len(events) > 0 {
+	events, err := meeting.Decide(w.state, actor(secretary), meeting.Discard{Reason: "Lần nữa"}, meetingStartTime)
+	if err != nil || len(events) > 0 {
 		t.Errorf("deleted twice: %v, %v", events, err)
 	}
 	w.mustDo(t, secretary, meeting.Discard{Undo: true})

@@ -303,7 +303,8 @@ func (d *decision) moveSubmissionBeforeAnnex(item ItemID, documents []Document, 
 			return strings.HasPrefix(strings.TrimPrefix(text.FoldedForm(doc.Kind), "du thao "), kind)
 		})
 	}
-	submission, annex := firstOfKind("to trinh"), firstOfKind("phu luc")
+	submission := firstOfKind("to trinh")
+	annex := firstOfKind("phu luc")
 	if d.state.Phase != Closed && annex >= 0 && submission > annex && (documents[submission].ID == changed || documents[annex].ID == changed) {
 		d.emit(item, DocumentMoved{documents[submission].ID, documents[annex].ID})
 	}

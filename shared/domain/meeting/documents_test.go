@@ -80,15 +80,18 @@ func TestMoveDocumentToAnotherItem(t *testing.T) {
 	w := newDraftMeeting(t)
 	report, _ := w.state.Contents["alpha"].Document("report")
 	away := meeting.MoveDocument{Item: "alpha", Document: "report", To: "gamma"}
-	if got := commandPermissionOutcome(w.state, secretary, meeting.MoveDocument{Item: "alpha", Document: "report", To: "removed"}); got != "not_found" {
+	got := commandPermissionOutcome(w.state, secretary, meeting.MoveDocument{Item: "alpha", Document: "report", To: "removed"})
+	if got != "not_found" {
 		t.Errorf("to an item that is gone: %s", got)
 	}
 	w.mustDo(t, secretary, away)
 	moved, _ := w.state.Contents["gamma"].Document("report")
-	if _, stays := w.state.Contents["alpha"].Document("report"); stays || len(moved.Versions) != len(report.Versions) || len(w.mustDo(t, secretary, away)) > 0 {
+	_, stays := w.state.Contents["alpha"].Document("report")
+	if stays || len(moved.Versions) != len(report.Versions) || len(w.mustDo(t, secretary, away)) > 0 {
 		t.Errorf("moved: %+v; it stays: %t, or the repetition has events", moved, stays)
 	}
-	if w.mustDo(t, secretary, meeting.MoveDocument{Item: "gamma", Document: "report", To: "alpha", Before: "annex"}); w.state.Contents["alpha"].Documents[0].ID != "report" {
+	w.mustDo(t, secretary, meeting.MoveDocument{Item: "gamma", Document: "report", To: "alpha", Before: "annex"})
+	if w.state.Contents["alpha"].Documents[0].ID != "report" {
 		t.Errorf("after moving back: %+v", w.state.Contents["alpha"].Documents)
 	}
 	w.mustDo(t, secretary, meeting.SetDocumentHandling{Item: "alpha", Document: "annex", Handling: meeting.Handling{NoDownload: true}})

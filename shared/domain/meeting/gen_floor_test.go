@@ -54,7 +54,8 @@ func findBrokenSpeakerQueueInvariant(s meeting.State) string {
 			who          meeting.PersonID
 			pointOfOrder bool
 		}
-		f, waits := c.Floor, map[turn]bool{}
+		f := c.Floor
+		waits := map[turn]bool{}
 		if who := f.Speech.Person; who != "" {
 			if s.Phase != meeting.Open || s.Current != id {
 				return "somebody speaks while the item does not run"
@@ -73,7 +74,8 @@ func findBrokenSpeakerQueueInvariant(s meeting.State) string {
 		}
 		for w := range waits {
 			who := w.who
-			i, p := s.Items[id], s.People[who]
+			i := s.Items[id]
+			p := s.People[who]
 			if p.Person == "" || p.HasRole(meeting.Projector) {
 				return "the floor has somebody who does not take part"
 			}

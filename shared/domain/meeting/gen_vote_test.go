@@ -32,7 +32,9 @@ func newVotePlan(mode poll.Mode) meeting.VotePlan {
 func testVotePlans() map[meeting.VoteID]meeting.VotePlan {
 	all := map[meeting.VoteID]meeting.VotePlan{liveResultsVoteID: newVotePlan(poll.NamesShownLive), hiddenVoteID: newVotePlan(poll.NamesShownAfterResult), secretVoteID: newVotePlan(poll.Secret), advanceVoteID: newVotePlan(poll.NamesShownLive)}
 	p := all[hiddenVoteID]
-	p.Poll.AllowChanges, p.AutoClose, p.Seconds = true, true, 60
+	p.Poll.AllowChanges = true
+	p.AutoClose = true
+	p.Seconds = 60
 	all[hiddenVoteID] = p
 	p = all[advanceVoteID]
 	p.InAdvance = true

@@ -102,12 +102,14 @@ func (d *decision) checkSetGuestPresence(c SetGuestPresence, isSelf bool) error 
 // guestsWhosePresenceChanges returns the guests whose presence the command changes. It skips people who are not guests
 // of the item, but returns an error if such a person is the only one in the command.
 func (d *decision) guestsWhosePresenceChanges(item AgendaItem, c SetGuestPresence) (out []PersonID, err error) {
-	guests, people := d.state.GuestsOf(c.Item), sortedPeople(c.People)
+	guests := d.state.GuestsOf(c.Item)
+	people := sortedPeople(c.People)
 	if len(people) == 0 {
 		people = guests
 	}
 	for _, who := range people {
-		last, why := item.Guests.LatestEntry(who).As, error(nil)
+		last := item.Guests.LatestEntry(who).As
+		why := error(nil)
 		switch {
 		case !slices.Contains(guests, who):
 			why = newRefusal(NotFound, "person")
@@ -153,7 +155,8 @@ func (d *decision) dismissGuestsNoLongerNeeded() {
 	}
 	var leave []PersonID
 	stay := map[attendance.Presence][]PersonID{}
-	still, next := after.GuestsOf(cur), after.GuestsOf(after.Current)
+	still := after.GuestsOf(cur)
+	next := after.GuestsOf(after.Current)
 	for who := range d.state.Items[cur].Guests {
 		as := d.state.Items[cur].Guests.LatestEntry(who).As
 		if !isCalledOrPresent(as) || after.Current == cur && slices.Contains(still, who) {

@@ -47,7 +47,9 @@ func (h Handling) IsConfidential() bool { return h != Handling{} }
 // rules.
 func (h Handling) WithImpliedRules() Handling {
 	if h.Grade != "" {
-		h.NoDownload, h.NoOffline, h.Recall = true, true, cmp.Or(h.Recall, RecallAfterMeeting)
+		h.NoDownload = true
+		h.NoOffline = true
+		h.Recall = cmp.Or(h.Recall, RecallAfterMeeting)
 	}
 	h.Watermark = h.IsConfidential()
 	return h
@@ -56,7 +58,9 @@ func (h Handling) WithImpliedRules() Handling {
 // Merge adds the rules that the same file has in another document. The time of the recall belongs to each document, so
 // other only decides that there is one.
 func (h Handling) Merge(other Handling) Handling {
-	h.Watermark, h.NoDownload, h.NoOffline = h.Watermark || other.Watermark, h.NoDownload || other.NoDownload, h.NoOffline || other.NoOffline
+	h.Watermark = h.Watermark || other.Watermark
+	h.NoDownload = h.NoDownload || other.NoDownload
+	h.NoOffline = h.NoOffline || other.NoOffline
 	if h.Recall == "" && other.Recall != "" {
 		h.Recall = RecallAfterMeeting
 	}

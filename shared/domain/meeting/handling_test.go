@@ -42,7 +42,8 @@ func TestHandlingIsValidated(t *testing.T) { // [A20] [A26]
 
 	w.mustDo(t, secretary, meeting.SetDocumentHandling{Item: "alpha", Document: "report", Handling: meeting.Handling{Grade: meeting.GradeSecret}})
 	doc, _ := w.state.Contents["alpha"].Document("report")
-	if want := (meeting.Handling{Watermark: true, NoDownload: true, NoOffline: true, Recall: meeting.RecallAfterMeeting, Grade: meeting.GradeSecret}); doc.Handling != want {
+	want := (meeting.Handling{Watermark: true, NoDownload: true, NoOffline: true, Recall: meeting.RecallAfterMeeting, Grade: meeting.GradeSecret})
+	if doc.Handling != want {
 		t.Errorf("a grade gives the rules %+v, want %+v", doc.Handling, want)
 	}
 	replace := meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("d"), Name: "d.pdf", Pages: 1, Bytes: 9}
@@ -52,7 +53,8 @@ func TestHandlingIsValidated(t *testing.T) { // [A20] [A26]
 	if got := refusal(meeting.SetDocumentHandling{Item: "alpha", Document: "report"}, false); got != meeting.GradeIsFinal {
 		t.Errorf("removing the grade: %q", got)
 	}
-	if got := refusal(meeting.SetDocumentHandling{Item: "alpha", Document: "report", Handling: meeting.Handling{Grade: meeting.GradeSecret, Recall: meeting.RecallNow}}, true); got != "" {
+	got := refusal(meeting.SetDocumentHandling{Item: "alpha", Document: "report", Handling: meeting.Handling{Grade: meeting.GradeSecret, Recall: meeting.RecallNow}}, true)
+	if got != "" {
 		t.Errorf("recalling a secret outside the LAN: %q", got)
 	}
 	w.mustDo(t, secretary, replace)
@@ -69,7 +71,8 @@ func TestRecallTimes(t *testing.T) { // [A24]
 			s := meeting.State{Phase: phase, Items: map[meeting.ItemID]meeting.AgendaItem{"i": {State: item}}}
 			return s.IsRecalled("i", meeting.Handling{Watermark: true, Recall: recall})
 		}
-		if got := [3]bool{isRecalled(meeting.Adjourned, meeting.Suspended), isRecalled(meeting.Open, meeting.Done), isRecalled(meeting.Closed, meeting.Waiting)}; got != want {
+		got := [3]bool{isRecalled(meeting.Adjourned, meeting.Suspended), isRecalled(meeting.Open, meeting.Done), isRecalled(meeting.Closed, meeting.Waiting)}
+		if got != want {
 			t.Errorf("%q: recalled between sittings, after the item, after the meeting = %v, want %v", recall, got, want)
 		}
 	}

@@ -68,7 +68,8 @@ func (d *decision) emittedEventsEndItem(item ItemID) bool {
 // withReadAheadLimit turns the restriction on reading ahead on or off. It also resets FurthestPages, so that tracking
 // restarts from the page now being presented.
 func (c Content) withReadAheadLimit(held bool) Content {
-	c.FollowersHeld, c.FurthestPages = held, nil
+	c.FollowersHeld = held
+	c.FurthestPages = nil
 	return c.trackFurthestPage()
 }
 

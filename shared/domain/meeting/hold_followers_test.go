@@ -26,7 +26,9 @@ func TestReadAheadLimitRestrictsReadablePages(t *testing.T) {
 	w := newMeetingWithReadAheadLimit(t)
 	want := func(report, annex int) {
 		t.Helper()
-		if r, a := w.state.LastReadablePage(delegate, "alpha", "report"), w.state.LastReadablePage(delegate, "alpha", "annex"); r != report || a != annex {
+		r := w.state.LastReadablePage(delegate, "alpha", "report")
+		a := w.state.LastReadablePage(delegate, "alpha", "annex")
+		if r != report || a != annex {
 			t.Errorf("bounds %d and %d, want %d and %d", r, a, report, annex)
 		}
 	}
@@ -66,7 +68,8 @@ func TestReadAheadLimitEndsWithItem(t *testing.T) {
 	} {
 		w := newMeetingWithReadAheadLimit(t)
 		w.mustDo(t, chair, end)
-		if c := w.state.Contents["alpha"]; c.FollowersHeld || len(c.FurthestPages) > 0 || w.state.LastReadablePage(delegate, "alpha", "report") != 0 {
+		c := w.state.Contents["alpha"]
+		if c.FollowersHeld || len(c.FurthestPages) > 0 || w.state.LastReadablePage(delegate, "alpha", "report") != 0 {
 			t.Errorf("%s: %+v", name, c)
 		}
 	}

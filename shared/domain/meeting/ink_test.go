@@ -168,7 +168,8 @@ func TestStrokesAreKeptWhenDocumentIsReplaced(t *testing.T) {
 	w.mustDo(t, chair, next)
 	late := addStroke("alpha", "late") // written while the old version was still on the screen
 	w.mustDo(t, chair, late)
-	late.Stroke.ID, late.Stroke.Version = "odd", 3
+	late.Stroke.ID = "odd"
+	late.Stroke.Version = 3
 	wantRefusal(t, w, chair, late, meeting.Invalid)
 	versions := ""
 	for _, s := range w.state.Layers[meeting.LayerID{Item: "alpha", Document: "report"}].StrokesOnPage(0) {
@@ -186,7 +187,9 @@ func TestStrokesAppearOnlyInLayerStream(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	note.Stroke.Tool, note.Stroke.Ink, note.Stroke.Text = ink.Note, packed, "mark-of-a-note"
+	note.Stroke.Tool = ink.Note
+	note.Stroke.Ink = packed
+	note.Stroke.Text = "mark-of-a-note"
 	w.mustDo(t, chair, note)
 	public, _ := w.state.Snapshot(meeting.MeetingStream())
 	item, _ := w.state.Snapshot(meeting.ItemStream("alpha"))

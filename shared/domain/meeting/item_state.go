@@ -243,7 +243,8 @@ func (s State) applyItemState(b ItemStateSet, at time.Time) State {
 	if !ok {
 		return s
 	}
-	if i.State = b.State; b.State == Suspended {
+	i.State = b.State
+	if b.State == Suspended {
 		i.SuspendedAt = at
 	}
 	s = s.withItem(i)
@@ -266,7 +267,8 @@ func (s State) setItemTimer(id ItemID, at time.Time, running bool) State {
 	if running {
 		i.RunningSince = at
 	} else {
-		i.TimeSpent, i.RunningSince = i.ElapsedTime(at), time.Time{}
+		i.TimeSpent = i.ElapsedTime(at)
+		i.RunningSince = time.Time{}
 	}
 	return s.withItem(i)
 }

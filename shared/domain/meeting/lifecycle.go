@@ -134,7 +134,8 @@ func (d *decision) publishMeeting() error {
 
 // equal reports whether two descriptions are the same. It ignores differences in time zone.
 func (desc Description) equal(o Description) bool {
-	starts, ends := desc.Starts.Equal(o.Starts), desc.Ends.Equal(o.Ends)
+	starts := desc.Starts.Equal(o.Starts)
+	ends := desc.Ends.Equal(o.Ends)
 	o.Starts, o.Ends = desc.Starts, desc.Ends
 	return starts && ends && desc == o
 }
@@ -157,7 +158,8 @@ func (desc Description) normalize() (Description, error) {
 	if !desc.Purpose.isValid() {
 		return desc, newRefusal(Invalid, "purpose")
 	}
-	desc.Starts, desc.Ends = desc.Starts.UTC(), desc.Ends.UTC()
+	desc.Starts = desc.Starts.UTC()
+	desc.Ends = desc.Ends.UTC()
 	switch desc.Address {
 	case "":
 		desc.Address = Comrade
@@ -174,7 +176,8 @@ func isPlausibleTime(t time.Time) bool {
 }
 
 func (s State) applyCreatedEvent(b Created) State {
-	s.Description, s.IsUnitDraft = b.Description, b.ByUnit
+	s.Description = b.Description
+	s.IsUnitDraft = b.ByUnit
 	s.Phase = Draft
 	if s.People == nil {
 		s.People = map[PersonID]Participant{}

@@ -149,7 +149,8 @@ func (c Content) Matters() (out []Matter) {
 	var keys []matterKey
 	for _, v := range c.openedVotes() {
 		if key := c.matterKeyOf(v); !slices.Contains(keys, key) {
-			keys, out = append(keys, key), append(out, c.MatterOf(v))
+			keys = append(keys, key)
+			out = append(out, c.MatterOf(v))
 		}
 	}
 	return out
@@ -162,7 +163,8 @@ func (c Content) MatterOf(v Voting) (m Matter) {
 		if c.matterKeyOf(other) != key {
 			continue
 		}
-		if m = m.with(other); other.State == Announced && other.Plan.Kind == Amendment {
+		m = m.with(other)
+		if other.State == Announced && other.Plan.Kind == Amendment {
 			m.Amendments = append(slices.DeleteFunc(m.Amendments, func(a Voting) bool { return c.areRounds(a, other) }), other)
 		}
 	}
@@ -172,7 +174,9 @@ func (c Content) MatterOf(v Voting) (m Matter) {
 // with returns the matter after one more vote.
 func (m Matter) with(v Voting) Matter {
 	if len(m.Votes) == 0 {
-		if m.ID, m.Kind = v.ID, v.Plan.Kind; m.Kind == Amendment {
+		m.ID = v.ID
+		m.Kind = v.Plan.Kind
+		if m.Kind == Amendment {
 			m.Kind = Adoption
 		}
 	}
@@ -180,9 +184,11 @@ func (m Matter) with(v Voting) Matter {
 	if v.State != Announced || v.Plan.Kind == Amendment {
 		return m
 	}
-	m.Verdict, m.Text = v.Result.Verdict, PageRef{}
+	m.Verdict = v.Result.Verdict
+	m.Text = PageRef{}
 	if !v.Plan.fillsSeats() {
-		if m.Deciding = []Voting{v}; m.Verdict == poll.Passed && v.Plan.draft() != "" {
+		m.Deciding = []Voting{v}
+		if m.Verdict == poll.Passed && v.Plan.draft() != "" {
 			m.Text = PageRef{Document: v.Plan.About.Document, Version: v.TextVersion}
 		}
 		return m

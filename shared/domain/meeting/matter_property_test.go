@@ -36,10 +36,12 @@ func (l *matterLedger) record(t rapid.TB, e meeting.Event) {
 		l.file = b.Hash
 	case meeting.VoteOpened:
 		if l.files[b.Vote] == "" {
-			l.files[b.Vote], l.opened = l.file, append(l.opened, b.Vote)
+			l.files[b.Vote] = l.file
+			l.opened = append(l.opened, b.Vote)
 		}
 	case meeting.VoteAnnounced:
-		if l.results[b.Vote] = b.Result; l.plans[b.Vote].About.Document != "" && l.files[b.Vote] != l.file {
+		l.results[b.Vote] = b.Result
+		if l.plans[b.Vote].About.Document != "" && l.files[b.Vote] != l.file {
 			t.Fatalf("the draft was replaced during %s", b.Vote)
 		}
 	case meeting.VoteCorrected:
@@ -116,7 +118,8 @@ func (l *matterLedger) check(t rapid.TB, c meeting.Content) {
 func genMatterCommands(t *rapid.T, w *meetingFixture) []meeting.Command {
 	votes := slices.Clone(w.state.Contents["alpha"].Votes[len(testVotePlans()):])
 	slices.Reverse(votes)
-	v, next := rapid.SampledFrom(votes).Draw(t, "vote"), meeting.VoteID(fmt.Sprint("v", len(w.events)))
+	v := rapid.SampledFrom(votes).Draw(t, "vote")
+	next := meeting.VoteID(fmt.Sprint("v", len(w.events)))
 	tally := threeBallots(rapid.SampledFrom([][]int{{3, 0, 0}, {1, 2, 0}}).Draw(t, "answers")...)
 	plan := draftPlan(rapid.SampledFrom([]meeting.VoteKind{meeting.Amendment, meeting.Adoption}).Draw(t, "kind"))
 	another := prepareOnAlpha(next, plan)
@@ -126,7 +129,8 @@ func genMatterCommands(t *rapid.T, w *meetingFixture) []meeting.Command {
 		plan = electionPlan(rapid.IntRange(1, 2).Draw(t, "seats"), rapid.SampledFrom([]string{"ABC", "CD", "AB"}).Draw(t, "list"))
 		another = repeatOnAlpha(v.ID, next)
 	}
-	count, announce := meeting.EnterManualTally{Item: "alpha", Vote: v.ID, Tally: tally}, meeting.AnnounceVote{Item: "alpha", Vote: v.ID}
+	count := meeting.EnterManualTally{Item: "alpha", Vote: v.ID, Tally: tally}
+	announce := meeting.AnnounceVote{Item: "alpha", Vote: v.ID}
 	replace := replaceAnnex(rapid.SampledFrom([]string{"c", "d", "e", "b"}).Draw(t, "file"))
 	return rapid.SampledFrom([][]meeting.Command{
 		{count, announce, another}, {replace}, {prepareOnAlpha(v.ID, plan), count, announce}, {repeatOnAlpha(v.ID, next)},

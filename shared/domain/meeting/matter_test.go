@@ -15,14 +15,17 @@ import (
 // draftPlan returns a vote on the document "annex".
 func draftPlan(kind meeting.VoteKind) meeting.VotePlan {
 	p := newVotePlan(poll.NamesShownLive)
-	p.Kind, p.About.Document = kind, "annex"
+	p.Kind = kind
+	p.About.Document = "annex"
 	return p
 }
 
 // electionPlan returns an election with one candidate per letter.
 func electionPlan(seats int, candidates string) meeting.VotePlan {
 	p, _ := meeting.VoteTemplate(meeting.TemplateElection)
-	p.Question, p.Poll.MaxChoices, p.Poll.Rule.Seats = "Bầu ủy viên", seats, seats
+	p.Question = "Bầu ủy viên"
+	p.Poll.MaxChoices = seats
+	p.Poll.Rule.Seats = seats
 	for _, name := range candidates {
 		p.Poll.Options = append(p.Poll.Options, poll.Option{Label: string(name)})
 	}
@@ -90,8 +93,12 @@ func TestKindIsRecordedAndFitsThePoll(t *testing.T) { // [Q18]
 	if m := s.hold(liveResultsVoteID, 3, 0, 0); m.Kind != meeting.Procedural || m.Verdict != poll.Passed || m.NeedsResolution() {
 		t.Errorf("a plan without a kind gives %+v", m)
 	}
-	straw, noDraft, choice := draftPlan(meeting.Adoption), draftPlan(meeting.Amendment), electionPlan(1, "AB")
-	straw.Poll.Rule, noDraft.About, choice.Kind = poll.Rule{Set: poll.RuleSetStrawPoll}, meeting.PageRef{}, meeting.Removal
+	straw := draftPlan(meeting.Adoption)
+	noDraft := draftPlan(meeting.Amendment)
+	choice := electionPlan(1, "AB")
+	straw.Poll.Rule = poll.Rule{Set: poll.RuleSetStrawPoll}
+	noDraft.About = meeting.PageRef{}
+	choice.Kind = meeting.Removal
 	for _, p := range []meeting.VotePlan{straw, noDraft, choice, draftPlan("odd")} {
 		s.refuse(meeting.Invalid, prepareOnAlpha("v", p))
 	}
@@ -119,13 +126,16 @@ func TestElectionKeepsItsWinnersOverRounds(t *testing.T) { // [Q19] [Q20]
 		t.Fatalf("the second round is %+v", v)
 	}
 	s.refuse(meeting.LaterVoteExists, repeatOnAlpha("r1", "fork"), annulOnAlpha("r1"), correct(1, 3, 1))
-	reworded, procedural := electionPlan(1, "BC"), electionPlan(1, "BC")
-	reworded.Question, procedural.Kind = "Bầu Chủ tịch", meeting.Procedural
+	reworded := electionPlan(1, "BC")
+	procedural := electionPlan(1, "BC")
+	reworded.Question = "Bầu Chủ tịch"
+	procedural.Kind = meeting.Procedural
 	for _, p := range []meeting.VotePlan{electionPlan(2, "BC"), electionPlan(1, "aB"), reworded, procedural} {
 		s.refuse(meeting.RoundDiffers, prepareOnAlpha("r2", p))
 	}
 	s.now = s.now.Add(-time.Hour) // the order does not come from the clock
-	if m := s.hold("r2", 1, 2); m.ID != "r1" || m.Verdict != poll.Passed || fmt.Sprint(m.Winners) != fmt.Sprint(electionPlan(2, "AC").Poll.Options) {
+	m := s.hold("r2", 1, 2)
+	if m.ID != "r1" || m.Verdict != poll.Passed || fmt.Sprint(m.Winners) != fmt.Sprint(electionPlan(2, "AC").Poll.Options) {
 		t.Fatalf("after two rounds: %+v", m)
 	}
 	s.refuse(meeting.MatterSettled, repeatOnAlpha("r2", "r3"))
@@ -140,9 +150,12 @@ func TestElectionKeepsItsWinnersOverRounds(t *testing.T) { // [Q19] [Q20]
 func TestDraftIsAdoptedInTheVersionVotedOn(t *testing.T) { // [Q21]
 	s := newMatterScript(t)
 	adoption := draftPlan(meeting.Adoption)
-	adoption.Question, adoption.About.Version, adoption.About.Page = "Thông qua kế hoạch đầu tư công", 1, 2
+	adoption.Question = "Thông qua kế hoạch đầu tư công"
+	adoption.About.Version = 1
+	adoption.About.Page = 2
 	s.accept(meeting.RetitleDocument{Item: "alpha", Document: "annex", Title: "Dự thảo nghị quyết"})
-	open, remove := meeting.OpenVote{Item: "alpha", Vote: "adopt"}, meeting.RemoveDocument{Item: "alpha", Document: "annex"}
+	open := meeting.OpenVote{Item: "alpha", Vote: "adopt"}
+	remove := meeting.RemoveDocument{Item: "alpha", Document: "annex"}
 	s.accept(prepareOnAlpha("adopt", adoption), prepareOnAlpha("amend", draftPlan(meeting.Amendment)), prepareOnAlpha("late", draftPlan(meeting.Amendment)))
 	s.refuse(meeting.DocumentInVote, remove)
 	s.accept(meeting.EnterManualTally{Item: "alpha", Vote: "amend", Tally: threeBallots(3, 0, 0)})
@@ -165,11 +178,13 @@ func TestDraftIsAdoptedInTheVersionVotedOn(t *testing.T) { // [Q21]
 	if v, _ := s.state.Contents["alpha"].VersionOfRecord(doc); v.Hash != fakeHash("d") || m.Text.Version != 4 || m.ID != "amend" {
 		t.Errorf("the version of record is %+v, and the matter %+v", v, m)
 	}
-	if got := s.state.OfficialSubject(s.state.OfficialRefOfVote(official.Resolution, "alpha", m.ID), official.Version{}); got != adoption.Question {
+	got := s.state.OfficialSubject(s.state.OfficialRefOfVote(official.Resolution, "alpha", m.ID), official.Version{})
+	if got != adoption.Question {
 		t.Errorf("the resolution's subject = %q", got)
 	}
 	s.mustDo(t, chair, meeting.Close{})
-	resolution, settings := s.state.OfficialRefOfVote(official.Resolution, "alpha", m.ID), official.Settings{Subject: "Về chủ trương đầu tư"}
+	resolution := s.state.OfficialRefOfVote(official.Resolution, "alpha", m.ID)
+	settings := official.Settings{Subject: "Về chủ trương đầu tư"}
 	if _, err := s.doTrusted(secretary, meeting.ConfigureOfficial{OfficialRef: minutesRef, Version: 1, Settings: settings}); err == nil {
 		t.Error("the minutes accept a subject")
 	}
@@ -197,7 +212,8 @@ func TestResolutionMayBearTheDayOfItsVote(t *testing.T) {
 			s.mustDoTrusted(t, chair, s.officialCommandFor(chair, c.ref, official.StepApprove))
 		}
 		number := official.Number{Serial: 1, Date: c.day.Format(time.DateOnly)}
-		if _, err := s.doTrusted(secretary, meeting.NumberOfficial{OfficialRef: c.ref, Version: 1, Number: number}); refusalCode(err) != c.want {
+		_, err := s.doTrusted(secretary, meeting.NumberOfficial{OfficialRef: c.ref, Version: 1, Number: number})
+		if refusalCode(err) != c.want {
 			t.Errorf("%s on %s: %v", c.ref.Type, number.Date, err)
 		}
 	}

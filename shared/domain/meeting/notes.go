@@ -201,7 +201,9 @@ func (d *decision) editNote(c EditNote) error {
 	case old.Text == body:
 		return nil
 	}
-	old.Text, old.EditedAt, old.EditedBy = body, d.now, d.actor.Person
+	old.Text = body
+	old.EditedAt = d.now
+	old.EditedBy = d.actor.Person
 	if !d.state.Secretariat[c.Item].HasSpaceForNote(old) {
 		return newRefusal(TooMany, "notes")
 	}

@@ -67,7 +67,8 @@ func TestNoteRecordsSpeaker(t *testing.T) { // [C30]
 
 func TestConcurrentNotes(t *testing.T) { // [C30]
 	w := newMeetingWithSpeaker(t)
-	one, two := meeting.TakeNote{Item: "alpha", Note: "a", Text: "Một"}, meeting.TakeNote{Item: "alpha", Note: "b", Text: "Hai"}
+	one := meeting.TakeNote{Item: "alpha", Note: "a", Text: "Một"}
+	two := meeting.TakeNote{Item: "alpha", Note: "b", Text: "Hai"}
 	w.mustDo(t, secretary, one)
 	w.mustDo(t, secondSecretary, two)
 	if again := w.mustDo(t, secondSecretary, two); len(again) != 0 {

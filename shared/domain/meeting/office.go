@@ -21,7 +21,9 @@ func (FollowOffice) Kind() string { return "office.follow" }
 func (p Participant) WithDetailsOf(r roster.Person) Participant {
 	p.Person = r.ID
 	if r.IsOutsider() {
-		p.Member, p.Chairman, p.Roles = false, false, []Role{Guest}
+		p.Member = false
+		p.Chairman = false
+		p.Roles = []Role{Guest}
 		if p.WholeMeetingGuest {
 			p.Roles = nil
 		}
@@ -30,7 +32,11 @@ func (p Participant) WithDetailsOf(r roster.Person) Participant {
 }
 
 func (p Participant) withRosterEntry(r roster.Person) Participant {
-	p.Name, p.Order, p.Honorific, p.Position, p.Unit = r.Name, r.Order, r.Honorific, r.Position, r.Unit
+	p.Name = r.Name
+	p.Order = r.Order
+	p.Honorific = r.Honorific
+	p.Position = r.Position
+	p.Unit = r.Unit
 	return p
 }
 
@@ -38,7 +44,9 @@ func (p Participant) withRosterEntry(r roster.Person) Participant {
 func (p Participant) FullPosition() string { return org.TitleWithUnit(p.Position, p.Unit) }
 
 func (d *decision) followOffice() {
-	s, room, day := d.state, d.actor.Roster, d.state.Day(d.now)
+	s := d.state
+	room := d.actor.Roster
+	day := d.state.Day(d.now)
 	if s.Phase != Draft && (s.Phase != Published || s.Purpose == ForOpinions) || s.IsCancelled() {
 		return
 	}
@@ -46,12 +54,16 @@ func (d *decision) followOffice() {
 		d.emit("", Described{Description: desc})
 	}
 	for _, who := range slices.Sorted(maps.Keys(s.People)) {
-		if p, r := s.People[who], room.PersonOn(who, day); r.ID != "" && !p.equal(p.withRosterEntry(r)) {
+		p := s.People[who]
+		r := room.PersonOn(who, day)
+		if r.ID != "" && !p.equal(p.withRosterEntry(r)) {
 			d.emit("", ParticipantSet{p.withRosterEntry(r)})
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(s.InvitedUnits)) {
-		if u, name := s.InvitedUnits[id], room.Org.Units[id].Name; name != "" && name != u.Name {
+		u := s.InvitedUnits[id]
+		name := room.Org.Units[id].Name
+		if name != "" && name != u.Name {
 			u.Name = name
 			d.emit("", UnitInvited{id, u})
 		}
@@ -75,14 +87,16 @@ func (d *decision) movePositions(day org.Date) {
 
 // withHall makes Hall and Place agree. A new ID takes precedence over a new name.
 func (d *decision) withHall(desc Description) Description {
-	old, room := d.state.Description, d.actor.Roster
+	old := d.state.Description
+	room := d.actor.Roster
 	hall := room.HallNamed(desc.Place)
 	if desc.Hall != "" && (desc.Hall != old.Hall || desc.Place == "") {
 		hall = room.Halls[desc.Hall]
 	} else if kept, ok := room.Halls[old.Hall]; ok && desc.Place == old.Place {
 		hall = kept
 	}
-	desc.Hall, desc.Place = hall.ID, cmp.Or(hall.Name, desc.Place)
+	desc.Hall = hall.ID
+	desc.Place = cmp.Or(hall.Name, desc.Place)
 	return desc
 }
 
@@ -97,6 +111,7 @@ func (d *decision) withPreparingUnit(b, old ItemDetails) (ItemDetails, error) {
 	} else if !ok || b.Unit != old.Unit {
 		unit, _ = structure.FindUnit(b.Unit)
 	}
-	b.UnitID, b.Unit = unit.ID, cmp.Or(unit.Name, b.Unit)
+	b.UnitID = unit.ID
+	b.Unit = cmp.Or(unit.Name, b.Unit)
 	return b, nil
 }

@@ -56,7 +56,8 @@ func (s State) NextOfficialStep(who PersonID, ref OfficialRef, now time.Time) of
 	if s.IsCancelled() {
 		return official.StepNone
 	}
-	doc, viewer := s.OfficialDocument(ref), s.OfficialViewer(who, ref)
+	doc := s.OfficialDocument(ref)
+	viewer := s.OfficialViewer(who, ref)
 	awaitsIssue := ref.Type == official.OpinionRequest && doc.Latest().State == official.Approved && doc.Latest().Number.Serial > 0
 	if !s.AcceptsOfficialSubmission(ref) && !awaitsIssue { // too early, or it asks for something that is over
 		if v, _ := doc.InForce(); viewer.Receives(v) {

@@ -104,7 +104,8 @@ func (c SignOfficial) decide(o officialDecision) error {
 	if err := cmp.Or(checkOfficialFile(c.File), o.checkNotErased(c.File)); err != nil {
 		return err
 	}
-	missing, signatures := o.version.MissingSignatures(c.Type), slices.Clone(c.Signatures)
+	missing := o.version.MissingSignatures(c.Type)
+	signatures := slices.Clone(c.Signatures)
 	for n, s := range signatures {
 		switch seals := s.Role == official.Seal; {
 		case !slices.Contains(missing, s.Role), seals && len(missing) > 1:
@@ -115,7 +116,8 @@ func (c SignOfficial) decide(o officialDecision) error {
 			return newRefusal(ChangedSinceRead, "number")
 		}
 		missing = slices.DeleteFunc(missing, func(r official.SignerRole) bool { return r == s.Role })
-		signatures[n].Name, signatures[n].Issuer = cleanSignerName(s.Name), cleanSignerName(s.Issuer)
+		signatures[n].Name = cleanSignerName(s.Name)
+		signatures[n].Issuer = cleanSignerName(s.Issuer)
 	}
 	o.record(official.VersionSigned{Target: o.target, File: c.File, Signatures: signatures})
 	return nil

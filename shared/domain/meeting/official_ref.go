@@ -80,7 +80,8 @@ func (s State) OfficialRefs() []OfficialRef {
 	}
 	for _, id := range s.Agenda {
 		if s.Purpose == ForMeeting && s.Items[id].Restricted {
-			if minutes := (OfficialRef{Type: official.Minutes, Item: id}); !s.isUnusedHeading(id) || len(s.OfficialDocument(minutes).Versions) > 0 {
+			minutes := (OfficialRef{Type: official.Minutes, Item: id})
+			if !s.isUnusedHeading(id) || len(s.OfficialDocument(minutes).Versions) > 0 {
 				out = append(out, minutes)
 			}
 			if notice := (OfficialRef{Type: official.Notice, Item: id}); !s.isHeading(id) || len(s.OfficialDocument(notice).Versions) > 0 {
@@ -176,7 +177,8 @@ func (s State) OfficialSubject(ref OfficialRef, v official.Version) string {
 // OfficialTitleWithSubject returns OfficialTitle followed by OfficialSubject, as in "Nghị quyết số 01/NQ-HĐND về kế hoạch năm 2027".
 // Show it only to those who may read the document.
 func (s State) OfficialTitleWithSubject(v OfficialVersion) string {
-	title, subject := s.OfficialTitle(v), s.OfficialSubject(v.Ref, v.Version)
+	title := s.OfficialTitle(v)
+	subject := s.OfficialSubject(v.Ref, v.Version)
 	if rest := strings.TrimPrefix(subject, s.OfficialKindTitle(v.Ref)); rest == "" || strings.HasPrefix(rest, " về ") {
 		return title + rest
 	}

@@ -222,7 +222,8 @@ func (c ReturnOfficial) decide(o officialDecision) error {
 	case o.version.State != official.Submitted:
 		return o.badState()
 	}
-	if err := o.recordWithReason(official.VersionReturned{Target: o.target}, official.ReturnReason, c.Reason, len(c.Marks) > 0); err != nil {
+	err := o.recordWithReason(official.VersionReturned{Target: o.target}, official.ReturnReason, c.Reason, len(c.Marks) > 0)
+	if err != nil {
 		return err
 	}
 	return o.addMarks(c.Marks)
@@ -230,25 +231,31 @@ func (c ReturnOfficial) decide(o officialDecision) error {
 
 // addMarks records the marks that the current return does not have yet.
 func (o officialDecision) addMarks(marks []ink.Stroke) error {
-	isKnown, size, otherSize := map[string]bool{}, 0, 0
+	isKnown := map[string]bool{}
+	size := 0
+	otherSize := 0
 	for _, r := range o.state.Secretariat[o.ref.Item].Remarks {
 		if !r.HasMarksOn(o.target) {
 			otherSize += official.MarksSize(r.Marks...)
 		} else if o.version.State == official.Draft { // otherwise they belong to the previous return
 			for _, s := range r.Marks {
-				isKnown[s.ID], size = true, size+official.MarksSize(s)
+				isKnown[s.ID] = true
+				size = size + official.MarksSize(s)
 			}
 		}
 	}
 	var added []ink.Stroke
 	for _, s := range marks {
-		s.Author, s.At = "", 0
+		s.Author = ""
+		s.At = 0
 		s, err := s.Normalize()
 		if err != nil || s.Version != 1 || s.Page > o.version.File.Pages {
 			return newRefusal(Invalid, "marks")
 		}
 		if !isKnown[s.ID] {
-			isKnown[s.ID], size, added = true, size+official.MarksSize(s), append(added, s)
+			isKnown[s.ID] = true
+			size = size + official.MarksSize(s)
+			added = append(added, s)
 		}
 	}
 	if size > official.MaxMarksSize || size+otherSize > official.MaxStreamMarksSize {

@@ -79,7 +79,8 @@ func (o officialDecision) normalizeSettings(s official.Settings) (_ official.Set
 // checkTextChoice checks that the settings name one text that the document can have.
 func (o officialDecision) checkTextChoice(s official.Settings) error {
 	_, _, isAdopted := o.state.AdoptedText(o.ref)
-	hasSource, isStatistics := s.Source != official.File{}, s.Statistics != org.Period{}
+	hasSource := s.Source != official.File{}
+	isStatistics := s.Statistics != org.Period{}
 	isBounded := s.Statistics.IsValid() && s.Statistics.From != "" && s.Statistics.Until != ""
 	switch {
 	case isStatistics && (o.ref.Type != official.Report || !isBounded):
@@ -173,7 +174,8 @@ func (s State) OfficialIssuing(ref OfficialRef, room roster.State, day org.Date)
 	if out.Issuer == "" && (body != "" || ref.Type != official.Resolution) {
 		out, _ = room.Org.DefaultIssuing(body, org.DocumentKind(ref.Type))
 		if room.RemovedPersonIDs[out.Signer] || room.Org.HasLeftOffice(out, body, day) {
-			out.Signer, out.Capacity = "", nil
+			out.Signer = ""
+			out.Capacity = nil
 		}
 	}
 	out.Recipients = slices.DeleteFunc(slices.Clone(out.Recipients), func(r org.Recipient) bool { return room.RemovedPersonIDs[r.Person] })
@@ -205,7 +207,8 @@ func (s State) readersIfIssued(v OfficialVersion, room roster.State, now time.Ti
 func (s State) OfficialAddressees(v OfficialVersion, room roster.State, now time.Time) []roster.Person {
 	var added []PersonID
 	if !v.WasIssued() {
-		added, v.State = s.readersIfIssued(v, room, now), official.Issued
+		added = s.readersIfIssued(v, room, now)
+		v.State = official.Issued
 	}
 	return slices.DeleteFunc(room.SortedPeople(), func(p roster.Person) bool {
 		_, isAdded := slices.BinarySearch(added, p.ID)

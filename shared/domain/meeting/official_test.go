@@ -88,7 +88,8 @@ func newClosedMeeting(t testing.TB) *meetingFixture {
 // officialCommandFor returns a command that takes the step on the newest version. Each call names a new file.
 func (w *meetingFixture) officialCommandFor(who meeting.PersonID, ref meeting.OfficialRef, step official.Step) meeting.Command {
 	v := w.state.OfficialDocument(ref).Latest()
-	latest, number := v.LatestFile(), max(v.Version, 1)
+	latest := v.LatestFile()
+	number := max(v.Version, 1)
 	file := official.File{Hash: fmt.Sprintf("%064x", len(w.events)), Pages: 2, Bytes: latest.Bytes + 1}
 	sign := func(role official.SignerRole) meeting.Command {
 		return meeting.SignOfficial{OfficialRef: ref, Version: number, PreviousHash: latest.Hash, File: file, Number: v.Number, Signatures: []official.Signature{{Role: role, Name: string(who)}}}
@@ -96,7 +97,8 @@ func (w *meetingFixture) officialCommandFor(who meeting.PersonID, ref meeting.Of
 	switch step {
 	case official.StepSubmit:
 		submit := submitCommand(ref, number)
-		submit.File, submit.TextDigest = file, file.Hash
+		submit.File = file
+		submit.TextDigest = file.Hash
 		return submit
 	case official.StepApprove:
 		return meeting.ApproveOfficial{OfficialRef: ref, Version: number, Hash: v.File.Hash, TextDigest: v.TextDigest}
@@ -153,7 +155,8 @@ func TestNumberedRequestRemainsANextStepAfterItsConsultation(t *testing.T) { // 
 		}
 		c.State = w.state
 		c.reachDeadline()
-		w.state, w.now = c.State, c.now
+		w.state = c.State
+		w.now = c.now
 		var got []official.Step
 		for step := w.state.NextOfficialStep(secretary, ref, w.now); step.NeedsAction(); step = w.state.NextOfficialStep(secretary, ref, w.now) {
 			w.mustDoTrusted(t, secretary, w.officialCommandFor(secretary, ref, step))
@@ -193,11 +196,13 @@ func TestOfficialDocumentsUnderRandomSteps(t *testing.T) { // [O1] [O7] [O9] [O1
 			}
 			before := w.state.OfficialDocument(ref)
 			events, err := w.doTrusted(who, c)
-			if again, errAgain := meeting.Decide(w.state, meeting.Actor{Person: who, IsServer: true, Roster: issuingRoster}, c, w.now); err == nil && (errAgain != nil || len(again) > 0) {
+			again, errAgain := meeting.Decide(w.state, meeting.Actor{Person: who, IsServer: true, Roster: issuingRoster}, c, w.now)
+			if err == nil && (errAgain != nil || len(again) > 0) {
 				rt.Fatalf("%s, repeated: %v, %v", c.Kind(), again, errAgain)
 			}
 			for _, e := range events {
-				if _, isRemark := e.Body.(official.RemarkAdded); e.Item != ref.Item || (e.Stream.Kind == meeting.StreamSecretariat) != isRemark || !w.state.OfficialViewer(who, ref).IsMember {
+				_, isRemark := e.Body.(official.RemarkAdded)
+				if e.Item != ref.Item || (e.Stream.Kind == meeting.StreamSecretariat) != isRemark || !w.state.OfficialViewer(who, ref).IsMember {
 					rt.Fatalf("%s by %s: wrong stream or actor: %+v", c.Kind(), who, e)
 				}
 			}
@@ -205,7 +210,8 @@ func TestOfficialDocumentsUnderRandomSteps(t *testing.T) { // [O1] [O7] [O9] [O1
 				rt.Fatalf("after %s by %s: %s\n%+v", c.Kind(), who, what, w.state.OfficialDocument(ref))
 			}
 		}
-		if w.followNextSteps(rt, ref); w.state.OfficialDocument(ref).Latest().State != official.Issued {
+		w.followNextSteps(rt, ref)
+		if w.state.OfficialDocument(ref).Latest().State != official.Issued {
 			rt.Fatalf("nobody has a next step: %+v", w.state.OfficialDocument(ref))
 		}
 	})
@@ -254,7 +260,8 @@ func brokenVersionInvariant(s meeting.State, kind official.Kind, old, v official
 		return "issued without signatures or number"
 	}
 	if isFinal := old.WasIssued() || old.State == official.Cancelled; isFinal {
-		if old.State = v.State; !reflect.DeepEqual(old, v) || v.State == official.Approved {
+		old.State = v.State
+		if !reflect.DeepEqual(old, v) || v.State == official.Approved {
 			return "an issued or cancelled version changed"
 		}
 	}

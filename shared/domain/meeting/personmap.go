@@ -101,7 +101,8 @@ func (m PersonMap[V]) With(who PersonID, v V) PersonMap[V] {
 		return PersonMap[V]{[][]mapEntry[V]{e}, 1}
 	}
 	i, at, known := m.find(who)
-	page, cut := m.pages[i], 0
+	page := m.pages[i]
+	cut := 0
 	if known {
 		page = slices.Concat(page[:at], e, page[at+1:])
 	} else {

@@ -28,7 +28,8 @@ func TestPersonMapIsImmutable(t *testing.T) {
 		for i := range rapid.IntRange(0, 300).Draw(t, "steps") {
 			all = append(all, version{m, maps.Clone(want)})
 			who := meeting.PersonID(fmt.Sprint("p", rapid.IntRange(0, 200).Draw(t, "who")))
-			m, want[who] = m.With(who, i), i
+			m = m.With(who, i)
+			want[who] = i
 		}
 		for _, v := range append(all, version{m, want}) {
 			if got := v.m.Map(); len(got)+len(v.want) > 0 && !maps.Equal(got, v.want) || v.m.Len() != len(v.want) {

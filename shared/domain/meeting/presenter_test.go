@@ -61,7 +61,8 @@ func TestReplacedDocumentStaysOnTheScreen(t *testing.T) {
 		t.Errorf("version %d is shown", got.Version)
 	}
 	w.mustDo(t, chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Version: 1, Page: 5}})
-	if _, err := w.do(chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Page: 5}}); refusalCode(err) != meeting.Invalid {
+	_, err := w.do(chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Page: 5}})
+	if refusalCode(err) != meeting.Invalid {
 		t.Errorf("page 5 of the newest version, which has one: %v", err)
 	}
 	if _, err := w.do(secretary, meeting.RemoveDocument{Item: "alpha", Document: "report"}); refusalCode(err) != meeting.InUse {

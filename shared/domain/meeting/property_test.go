@@ -43,7 +43,8 @@ func stateFingerprint(t rapid.TB, s meeting.State) string {
 func runRandomCommands(t *rapid.T, tb testing.TB, afterEach func(w *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error)) *meetingFixture {
 	w := genMeeting(t, tb)
 	for range rapid.IntRange(1, 60).Draw(t, "commands") {
-		who, c := genActor(t, w.state), genCommand(t)
+		who := genActor(t, w.state)
+		c := genCommand(t)
 		before := w.state
 		events, err := w.do(who, c)
 		if afterEach != nil {
@@ -185,7 +186,8 @@ func TestRefusedCommandsChangeNothing(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := genMeeting(rt, t)
 		for range 60 {
-			who, c := genActor(rt, w.state), genCommand(rt)
+			who := genActor(rt, w.state)
+			c := genCommand(rt)
 			before := stateFingerprint(rt, w.state)
 			events, err := meeting.Decide(w.state, actor(who), c, w.now)
 			if after := stateFingerprint(rt, w.state); before != after {

@@ -27,7 +27,8 @@ func TestPurposeIsFixedAndLimitsCommands(t *testing.T) {
 		t.Errorf("unknown purpose: %q", code)
 	}
 	send(create(meeting.ForMeeting))
-	if code := send(meeting.Describe{Description: meeting.Description{Title: "Văn bản", Purpose: meeting.ForOpinions}}); code != "" || s.Title != "Văn bản" || s.Purpose != meeting.ForMeeting {
+	code := send(meeting.Describe{Description: meeting.Description{Title: "Văn bản", Purpose: meeting.ForOpinions}})
+	if code != "" || s.Title != "Văn bản" || s.Purpose != meeting.ForMeeting {
 		t.Errorf("after Describe: %q, %+v", code, s.Description)
 	}
 	s = meeting.State{}
@@ -35,7 +36,9 @@ func TestPurposeIsFixedAndLimitsCommands(t *testing.T) {
 	if code := send(meeting.OpenSitting{}); code != meeting.BadState {
 		t.Errorf("OpenSitting: %q", code)
 	}
-	if s.Phase, s.RoomProjectors = meeting.Published, []meeting.PersonID{"wall"}; s.MaySeeMeeting("wall") {
+	s.Phase = meeting.Published
+	s.RoomProjectors = []meeting.PersonID{"wall"}
+	if s.MaySeeMeeting("wall") {
 		t.Error("a projector sees a consultation")
 	}
 }

@@ -150,7 +150,8 @@ func (s State) OpenQuestions(who PersonID) (out []ItemQuestion) {
 }
 
 func (s State) withQuestionsEnabled(enabled bool) State {
-	if s.Questions = ToggleOff; enabled {
+	s.Questions = ToggleOff
+	if enabled {
 		s.Questions = ToggleOn
 	}
 	return s

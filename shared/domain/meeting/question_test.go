@@ -47,7 +47,8 @@ func TestQuestionLifecycle(t *testing.T) {
 	w.mustDo(t, delegate, meeting.WithdrawQuestion{Item: "alpha", Question: "q2"})
 	wantRefusal(t, w, chair, meeting.CallQuestion{Item: "alpha", Question: "q2"}, meeting.BadState)
 	w.mustDo(t, chair, meeting.CallQuestion{Item: "alpha", Question: "q1", Seconds: 300})
-	if speech := w.state.Contents["alpha"].Floor.Speech; questionState(w, "q1") != floor.CalledForAnswer || speech.Person != viceChair || speech.Seconds != 300 {
+	speech := w.state.Contents["alpha"].Floor.Speech
+	if questionState(w, "q1") != floor.CalledForAnswer || speech.Person != viceChair || speech.Seconds != 300 {
 		t.Errorf("called: %q, %+v speaks", questionState(w, "q1"), speech)
 	}
 	w.mustDo(t, secondSecretary, meeting.MarkQuestionAnswered{Item: "alpha", Question: "q1"})
@@ -203,7 +204,8 @@ func TestSecretaryEntersAndWithdrawsAnotherPersonsQuestion(t *testing.T) {
 	w.mustDo(t, secretary, meeting.WithdrawQuestion{Item: "alpha", Question: "q1"})
 	w.mustDo(t, member, askQuestion("own", viceChair, "Bao giờ xong?"))
 	wantRefusal(t, w, secretary, meeting.WithdrawQuestion{Item: "alpha", Question: "own"}, meeting.NotAllowed)
-	ask.Question, ask.Person = "q2", "stranger"
+	ask.Question = "q2"
+	ask.Person = "stranger"
 	wantRefusal(t, w, secretary, ask, meeting.NotAllowed)
 }
 

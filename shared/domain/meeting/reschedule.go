@@ -64,7 +64,10 @@ func (d *decision) reschedule(c Reschedule) error {
 		return err
 	}
 	desc := d.state.Description
-	desc.Hall, desc.Place, desc.Starts, desc.Ends = "", c.Place, c.Starts, c.Ends
+	desc.Hall = ""
+	desc.Place = c.Place
+	desc.Starts = c.Starts
+	desc.Ends = c.Ends
 	return d.describe(desc, reason)
 }
 
@@ -122,14 +125,16 @@ func (s State) hasOwnInvitation(p Participant) bool {
 // into the past. An overdue deadline stays if the meeting is brought forward. After a postponement without a date, the
 // days count from the last date, and deadlines that were set meanwhile stay.
 func (d *decision) moveSubmissionDeadlines(newStart time.Time) {
-	oldStart, wasPostponed := d.state.Starts, d.state.Starts.IsZero()
+	oldStart := d.state.Starts
+	wasPostponed := d.state.Starts.IsZero()
 	if wasPostponed {
 		oldStart = d.state.Rescheduled.Starts
 	}
 	if oldStart.IsZero() || newStart.IsZero() {
 		return
 	}
-	shift, today := dateInVietnam(newStart).Sub(dateInVietnam(oldStart)), dateInVietnam(d.now)
+	shift := dateInVietnam(newStart).Sub(dateInVietnam(oldStart))
+	today := dateInVietnam(d.now)
 	for _, id := range d.state.Agenda {
 		request := d.state.Secretariat[id].SubmissionRequest
 		if wasPostponed && request.At.After(d.state.Rescheduled.PostponedAt) {
@@ -139,7 +144,8 @@ func (d *decision) moveSubmissionDeadlines(newStart time.Time) {
 		if err != nil || !d.state.AwaitsSubmission(id) || shift == 0 || shift < 0 && !due.After(today) {
 			continue
 		}
-		if due = due.Add(shift); due.Before(today) {
+		due = due.Add(shift)
+		if due.Before(today) {
 			due = today
 		}
 		d.emitTo(SecretariatStream(id), SubmissionRequested{request.From, due.Format(time.DateOnly)})
@@ -203,11 +209,15 @@ func (s State) rescheduleRecord(b Described, at time.Time) RescheduleRecord {
 	r := RescheduleRecord{At: at, Starts: s.Starts, Ends: s.Ends, Place: s.Place, Reason: b.Reason}
 	if b.Starts.IsZero() && s.Starts.IsZero() {
 		r = s.Rescheduled
-		r.At, r.Place, r.Reason = at, s.Place, b.Reason
+		r.At = at
+		r.Place = s.Place
+		r.Reason = b.Reason
 	} else if b.Starts.IsZero() {
-		r.PostponedAt, r.PostponementReason = at, b.Reason
+		r.PostponedAt = at
+		r.PostponementReason = b.Reason
 	}
-	if r.ReplacedStart = s.Rescheduled.ReplacedStart; !s.Starts.IsZero() && !s.Starts.Equal(b.Starts) {
+	r.ReplacedStart = s.Rescheduled.ReplacedStart
+	if !s.Starts.IsZero() && !s.Starts.Equal(b.Starts) {
 		r.ReplacedStart = s.Starts
 	}
 	return r

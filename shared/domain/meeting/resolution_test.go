@@ -37,7 +37,8 @@ func (s sitting) tryTrusted(who meeting.PersonID, c meeting.Command) meeting.Cod
 func TestVoteWithoutABodyMakesNoResolution(t *testing.T) { // [O20]
 	forEachWayOfVoting(t, func(t *testing.T, way wayOfVoting) {
 		s := newSitting(t, 3, "")
-		if unopened := (meeting.Voting{Plan: way.plan(), State: meeting.Prepared}); !unopened.WithCurrentRule(*s.room, "").Plan.DecidesWithoutBody() {
+		unopened := (meeting.Voting{Plan: way.plan(), State: meeting.Prepared})
+		if !unopened.WithCurrentRule(*s.room, "").Plan.DecidesWithoutBody() {
 			t.Error("nothing warns before the vote")
 		}
 
@@ -72,7 +73,8 @@ func TestBodyCanBeNamedUntilTheFirstDecision(t *testing.T) { // [U5]
 func TestBodyCanBeRemovedUntilTheFirstDecision(t *testing.T) { // [U5]
 	s := newSitting(t, 3, official.CommitteeBody)
 	title := meeting.Description{Title: "Hội ý lãnh đạo"}
-	if s.accept(meeting.Describe{Description: title}); s.state.Body != official.CommitteeBody {
+	s.accept(meeting.Describe{Description: title})
+	if s.state.Body != official.CommitteeBody {
 		t.Fatal("a description that omits the body removed it")
 	}
 	s.accept(meeting.Describe{Description: title, WithoutBody: true})

@@ -192,7 +192,9 @@ func (c GiveRSVP) normalize() (GiveRSVP, error) {
 	var err error
 	switch c.Reply {
 	case Coming:
-		c.Reason, c.Name, c.Position = "", "", ""
+		c.Reason = ""
+		c.Name = ""
+		c.Position = ""
 		return c, nil
 	case Absent:
 		c.Name, c.Position = "", ""

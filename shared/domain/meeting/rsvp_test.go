@@ -17,7 +17,9 @@ func newPublishedMeeting(t *testing.T) *meetingFixture {
 
 func TestRSVPs(t *testing.T) {
 	w := newPublishedMeeting(t)
-	if got, want := w.state.PendingRSVPs(), []meeting.PersonID{chair, delegate, guest, invitedPerson, member, viceChair}; !slices.Equal(got, want) {
+	got := w.state.PendingRSVPs()
+	want := []meeting.PersonID{chair, delegate, guest, invitedPerson, member, viceChair}
+	if !slices.Equal(got, want) {
 		t.Fatalf("asked are %v, want %v", got, want)
 	}
 	w.mustDo(t, member, meeting.GiveRSVP{Reply: meeting.Coming, Reason: "dropped", Name: "dropped"})

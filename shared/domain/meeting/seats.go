@@ -107,7 +107,8 @@ func (d *decision) hallSeating() (plan seating.Plan, ok bool) {
 		if who := hall.Occupant(i + 1); slices.Contains(participants, who) {
 			people[i] = who
 		} else if len(unseated) > 0 {
-			people[i], unseated = unseated[0], unseated[1:]
+			people[i] = unseated[0]
+			unseated = unseated[1:]
 		}
 	}
 	return seating.New(hall.Shape, hall.Seats, people), hall.Shape != seating.NoSeatingPlan
@@ -121,7 +122,8 @@ func (d *decision) arrangeSeats(c ArrangeSeats) error {
 		if !ok {
 			return newRefusal(NotFound, "hall")
 		}
-		c, people = ArrangeSeats{Shape: plan.Shape, Seats: plan.Seats}, plan.People
+		c = ArrangeSeats{Shape: plan.Shape, Seats: plan.Seats}
+		people = plan.People
 	}
 	if c.Shape == seating.NoSeatingPlan {
 		c.Seats = 0

@@ -133,18 +133,21 @@ func TestMaximumNumberOfParticipantsCanBeSeated(t *testing.T) {
 			t.Fatalf("%s has no seat", who)
 		}
 	}
-	if _, err := meeting.Decide(s, actor(secretary), meeting.ArrangeSeats{Shape: seating.UShape, ByPrecedence: true}, meetingStartTime); refusalCode(err) != meeting.TooMany {
+	_, err = meeting.Decide(s, actor(secretary), meeting.ArrangeSeats{Shape: seating.UShape, ByPrecedence: true}, meetingStartTime)
+	if refusalCode(err) != meeting.TooMany {
 		t.Errorf("all at one table: %v", err)
 	}
 }
 
 func TestProjectorShowsSeatsOnlyWithPlan(t *testing.T) {
-	w, seats := newOpenMeeting(t), meeting.SetProjectorView{Show: meeting.ProjectorSeats}
+	w := newOpenMeeting(t)
+	seats := meeting.SetProjectorView{Show: meeting.ProjectorSeats}
 	if _, err := w.do(chair, seats); refusalCode(err) != meeting.NotFound {
 		t.Errorf("without a plan: %v", err)
 	}
 	w.mustDo(t, secretary, uShapedSeating)
-	if w.mustDo(t, chair, seats); w.state.ProjectorView != meeting.ProjectorSeats {
+	w.mustDo(t, chair, seats)
+	if w.state.ProjectorView != meeting.ProjectorSeats {
 		t.Errorf("the wall shows %q", w.state.ProjectorView)
 	}
 }

@@ -170,7 +170,8 @@ func (d *decision) addFolder(c AddItem) error {
 		if !d.mayHaveOwnAudience(c.Parent) {
 			return newRefusal(Invalid, "restricted")
 		}
-		folder.Restricted, folder.Audience = true, c.Audience
+		folder.Restricted = true
+		folder.Audience = c.Audience
 	}
 	return d.addItem(folder)
 }

@@ -62,7 +62,8 @@ func TestShelfPermissionMatrix(t *testing.T) { // [C41b] [C41c]
 		if _, ok := c.(meeting.Create); ok {
 			continue
 		}
-		private, shared := newTestShelf(t, meeting.ForPrivateLibrary, shelfOwner), newTestShelf(t, meeting.ForLibrary, librarian)
+		private := newTestShelf(t, meeting.ForPrivateLibrary, shelfOwner)
+		shared := newTestShelf(t, meeting.ForLibrary, librarian)
 		shared.RoomProjectors = []meeting.PersonID{"wall"}
 		private.want(meeting.NotFound, librarian, c)
 		shared.want(meeting.NotAllowed, shelfOwner, c)
@@ -103,7 +104,8 @@ func TestSubfoldersFollowTheAudienceOfTheirFolder(t *testing.T) { // [C41b]
 func TestOnlySharedFoldersWithoutReadersAreReassigned(t *testing.T) { // [C41b]
 	server := meeting.Actor{IsServer: true, RemovedFromRoster: map[meeting.PersonID]bool{librarian.Person: true, shelfOwner.Person: true}}
 	reassign := meeting.Reassign{Successor: meeting.Participant{Person: otherLibrarian.Person, Name: "Hà"}, Removed: []meeting.PersonID{shelfOwner.Person}}
-	private, shared := newTestShelf(t, meeting.ForPrivateLibrary, shelfOwner), newTestShelf(t, meeting.ForLibrary, librarian)
+	private := newTestShelf(t, meeting.ForPrivateLibrary, shelfOwner)
+	shared := newTestShelf(t, meeting.ForLibrary, librarian)
 	shared.want("", librarian, folder("beta", ""))
 	shared.want("", librarian, meeting.SetAudience{ID: "alpha", Restricted: true})
 	shared.want("", librarian, meeting.SetAudience{ID: "beta", Restricted: true, Audience: []meeting.PersonID{"stays"}})
@@ -134,7 +136,8 @@ func TestShelfLimits(t *testing.T) { // [C41c]
 }
 
 func TestDocumentMovesToAnotherFolder(t *testing.T) { // [C41c]
-	s, hidden := newTestShelf(t, meeting.ForLibrary, librarian), folder("hidden", "")
+	s := newTestShelf(t, meeting.ForLibrary, librarian)
+	hidden := folder("hidden", "")
 	hidden.Restricted = true
 	s.want("", librarian, hidden)
 	s.want("", librarian, meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("c"), Name: "b.pdf", Pages: 1, Bytes: 5})

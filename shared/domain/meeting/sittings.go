@@ -257,7 +257,8 @@ func (s State) applyPhaseEvent(e Event) State {
 	s.ChairAwaySince = time.Time{} // reported again if the chair is still disconnected
 	switch b := e.Body.(type) {
 	case MeetingPublished:
-		s.Phase, s.RemovedItems = Published, nil
+		s.Phase = Published
+		s.RemovedItems = nil
 		for id, n := range b.Numbers {
 			if i, ok := s.Items[id]; ok {
 				i.Number = n
@@ -265,30 +266,36 @@ func (s State) applyPhaseEvent(e Event) State {
 			}
 		}
 	case SittingStarted:
-		s.Phase, s.Attendance = Open, s.recentAttendance(e.At)
+		s.Phase = Open
+		s.Attendance = s.recentAttendance(e.At)
 		s.Presiding = b.Presiding
 		s.Sittings = append(slices.Clip(s.Sittings), Sitting{Started: e.At, Presided: []PersonID{b.Presiding}, Quorum: b.Quorum, Rule: b.Rule})
 	case ChairPassed:
 		s.Presiding = b.To
 		s = s.withLastSitting(func(x *Sitting) {
-			x.Presided, x.Handovers = append(slices.Clip(x.Presided), b.To), append(slices.Clip(x.Handovers), e.At)
+			x.Presided = append(slices.Clip(x.Presided), b.To)
+			x.Handovers = append(slices.Clip(x.Handovers), e.At)
 		})
 	case SittingPaused:
-		s.Phase, s.ResumesAt = Paused, b.Until
+		s.Phase = Paused
+		s.ResumesAt = b.Until
 		s = s.setItemTimer(s.Current, e.At, false)
 	case SittingResumed:
-		s.Phase, s.ResumesAt = Open, time.Time{}
+		s.Phase = Open
+		s.ResumesAt = time.Time{}
 		s = s.setItemTimer(s.Current, e.At, true)
 	case SittingEnded:
 		if b.Undone {
 			return s.withoutLastSitting()
 		}
 		s = s.archiveAttendance()
-		s.Phase, s.ResumesAt = Adjourned, time.Time{}
+		s.Phase = Adjourned
+		s.ResumesAt = time.Time{}
 		s = s.withLastSitting(func(x *Sitting) { x.Ended = e.At })
 	case MeetingClosed:
 		s = s.archiveAttendance()
-		s.Phase, s.ResumesAt = Closed, time.Time{}
+		s.Phase = Closed
+		s.ResumesAt = time.Time{}
 		s = s.withLastSitting(func(x *Sitting) {
 			if x.Ended.IsZero() {
 				x.Ended = e.At
@@ -325,7 +332,9 @@ func (s State) canUndoSittingOpening(at time.Time) bool {
 // attendance is kept and applies to the next sitting that is opened.
 func (s State) withoutLastSitting() State {
 	s.Sittings = slices.Clip(s.Sittings[:max(0, len(s.Sittings)-1)])
-	s.Phase, s.ResumesAt, s.Presiding = Published, time.Time{}, ""
+	s.Phase = Published
+	s.ResumesAt = time.Time{}
+	s.Presiding = ""
 	if n := len(s.Sittings); n > 0 {
 		s.Phase = Adjourned
 		if presided := s.Sittings[n-1].Presided; len(presided) > 0 {

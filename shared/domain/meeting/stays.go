@@ -73,7 +73,8 @@ func (x Sitting) AttendanceFrom(register attendance.Register) map[PersonID]Atten
 	for who, entries := range register {
 		var a Attendance
 		for _, e := range entries {
-			beforeOpening, afterEnd := !e.At.After(x.Started), !x.Ended.IsZero() && !e.At.Before(x.Ended)
+			beforeOpening := !e.At.After(x.Started)
+			afterEnd := !x.Ended.IsZero() && !e.At.Before(x.Ended)
 			isRollCall := e.As == attendance.Present && !beforeOpening && markedTogether[e] > 1
 			a.add(e, beforeOpening, e.Corrected || !afterEnd && !isRollCall)
 		}
@@ -89,7 +90,8 @@ func (a *Attendance) add(e attendance.PresenceChange, beforeOpening, isExact boo
 		at = e.At
 	}
 	if e.As == attendance.Absent || beforeOpening && e.As != attendance.Present { // cancels the earlier entries
-		if *a = (Attendance{MarkedAbsent: true}); e.As != attendance.AttendsByPhone {
+		*a = (Attendance{MarkedAbsent: true})
+		if e.As != attendance.AttendsByPhone {
 			return
 		}
 	}
@@ -98,15 +100,20 @@ func (a *Attendance) add(e attendance.PresenceChange, beforeOpening, isExact boo
 		return
 	}
 	if e.As == attendance.Present && !a.InRoom && a.Left.IsZero() {
-		a.Arrived, a.AtOpening = at, beforeOpening
+		a.Arrived = at
+		a.AtOpening = beforeOpening
 	}
 	if !a.Attended {
 		a.spans = []attendance.Span{{From: at}}
 	} else if !a.Left.IsZero() {
-		a.Away, a.spans = append(a.Away, attendance.Span{From: a.Left, To: at}), append(a.spans, attendance.Span{From: e.At})
+		a.Away = append(a.Away, attendance.Span{From: a.Left, To: at})
+		a.spans = append(a.spans, attendance.Span{From: e.At})
 	}
-	a.Attended, a.MarkedAbsent, a.Left = true, false, time.Time{}
-	a.InRoom, a.ByPhone = a.InRoom || e.As == attendance.Present, a.ByPhone || e.As == attendance.AttendsByPhone
+	a.Attended = true
+	a.MarkedAbsent = false
+	a.Left = time.Time{}
+	a.InRoom = a.InRoom || e.As == attendance.Present
+	a.ByPhone = a.ByPhone || e.As == attendance.AttendsByPhone
 }
 
 func (a *Attendance) leave(at time.Time) {
@@ -141,7 +148,12 @@ func (a Attendance) withVisits(visits []Visit, correctedAt time.Time) Attendance
 		} else {
 			spans = append(spans, attendance.Span{From: v.Entered, To: v.Left})
 		}
-		a.Attended, a.InRoom, a.MarkedAbsent, a.Arrived, a.Left, a.spans = true, true, false, spans[0].From, v.Left, spans
+		a.Attended = true
+		a.InRoom = true
+		a.MarkedAbsent = false
+		a.Arrived = spans[0].From
+		a.Left = v.Left
+		a.spans = spans
 	}
 	return a
 }
@@ -194,7 +206,8 @@ func visitsToAgendaItem(number string, entries []attendance.PresenceChange, s Si
 		case attendance.Present:
 			visit.Entered = e.At
 		case attendance.Left:
-			if visit.Left = e.At; !visit.start().IsZero() {
+			visit.Left = e.At
+			if !visit.start().IsZero() {
 				out = append(out, visit)
 			}
 			visit = Visit{ItemNumber: number}

@@ -175,7 +175,8 @@ func NewStream(kind StreamKind, ids []string) (st Stream, ok bool) {
 	case len(ids) == 1:
 		st.Item = ItemID(ids[0])
 	case len(ids) == 2:
-		st.Item, st.Document = ItemID(ids[0]), DocumentID(ids[1])
+		st.Item = ItemID(ids[0])
+		st.Document = DocumentID(ids[1])
 	}
 	_, ok = st.rules()
 	return st, ok && len(ids) <= 2 && !slices.Contains(ids, "")

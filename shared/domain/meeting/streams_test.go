@@ -103,12 +103,14 @@ func TestEveryStreamCanBeDroppedAndRestored(t *testing.T) {
 		meeting.AbsenceStream():       meeting.AbsenceExplained{Person: member, Reason: "Ốm"},
 		meeting.InboxStream(member):   meeting.AbsenceExplained{Person: member, Reason: "Ốm"},
 	} {
-		w.state, written[stream] = meeting.Apply(w.state, meeting.Event{Stream: stream, Body: body}), true
+		w.state = meeting.Apply(w.state, meeting.Event{Stream: stream, Body: body})
+		written[stream] = true
 	}
 	tested := map[meeting.StreamKind]bool{}
 	for stream := range written {
 		tested[stream.Kind] = true
-		snapshot, dropped := snapshotOf(t, w.state, stream), w.state.Without(stream)
+		snapshot := snapshotOf(t, w.state, stream)
+		dropped := w.state.Without(stream)
 		restored, err := dropped.Restore(stream, []byte(snapshot))
 		if err != nil || snapshotOf(t, dropped, stream) != snapshotOf(t, meeting.State{}, stream) || snapshot == snapshotOf(t, dropped, stream) {
 			t.Errorf("%v is not dropped, or not restored: %v", stream, err)

@@ -68,7 +68,8 @@ func TestSubmissionLifecycle(t *testing.T) { // [C34]
 	}
 	wantRefusal(t, w, secretary, meeting.ReturnSubmission{Item: "alpha", Submission: "p1"}, meeting.NeedsReason)
 	w.mustDo(t, secretary, meeting.ReturnSubmission{Item: "alpha", Submission: "p1", Text: "Thiếu phụ lục 2"})
-	if p, _ := w.state.Secretariat["alpha"].Submissions.Find("p1"); p.ReturnReason != "Thiếu phụ lục 2" || p.ResolvedBy != secretary || !w.state.AwaitsSubmission("alpha") {
+	p, _ := w.state.Secretariat["alpha"].Submissions.Find("p1")
+	if p.ReturnReason != "Thiếu phụ lục 2" || p.ResolvedBy != secretary || !w.state.AwaitsSubmission("alpha") {
 		t.Errorf("returned: %+v", p)
 	}
 	wantRefusal(t, w, secondSecretary, meeting.AcceptSubmission{Item: "alpha", Submission: "p1", Document: "new"}, meeting.BadState) // the other secretary was first
@@ -190,7 +191,8 @@ func TestUnacceptedSubmissionsStayInSecretariatStream(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		runRandomCommands(rt, t, func(_ *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, _ error) {
 			for _, e := range events {
-				if in, ok := e.Body.(meeting.Submitted); ok && (e.Stream.Kind != meeting.StreamSecretariat || e.Item == "" || !before.IsSubmitter(who, e.Item)) {
+				in, ok := e.Body.(meeting.Submitted)
+				if ok && (e.Stream.Kind != meeting.StreamSecretariat || e.Item == "" || !before.IsSubmitter(who, e.Item)) {
 					rt.Fatalf("%s by %s: %+v", c.Kind(), who, in)
 				}
 			}

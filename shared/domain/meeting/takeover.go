@@ -45,7 +45,8 @@ func (d *decision) takeOver(c TakeOver) error {
 			return newRefusal(TooMany, "participants")
 		}
 		who = c.By
-		who.Person, who.Roles = d.actor.Person, nil
+		who.Person = d.actor.Person
+		who.Roles = nil
 	}
 	if !who.HasRole(Secretary) {
 		who.Roles = append(slices.DeleteFunc(slices.Clone(who.Roles), func(f Role) bool { return f == Guest || f == Projector }), Secretary)
@@ -70,7 +71,8 @@ func (d *decision) takeOver(c TakeOver) error {
 func (d *decision) removeUnitSecretaries() {
 	for _, id := range slices.Sorted(maps.Keys(d.state.People)) {
 		if p := d.state.People[id]; p.HasRole(Secretary) && id != d.actor.Person && !d.actor.Roster.People[id].IsSecretary() {
-			if p.Roles = slices.DeleteFunc(slices.Clone(p.Roles), func(r Role) bool { return r == Secretary }); len(p.Roles) == 0 {
+			p.Roles = slices.DeleteFunc(slices.Clone(p.Roles), func(r Role) bool { return r == Secretary })
+			if len(p.Roles) == 0 {
 				p.Roles = nil // as after decoding
 			}
 			d.emit("", ParticipantSet{p})

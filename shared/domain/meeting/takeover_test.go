@@ -38,7 +38,8 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35]
 			if who == outsider && (p.Name != "Văn phòng" || after.MaySeeItem(who, "beta")) {
 				t.Errorf("%s: %+v sees the restricted item: %v", phase, p, after.MaySeeItem(who, "beta"))
 			}
-			if again, err := meeting.Decide(after, meeting.Actor{Person: who, IsRoomSecretary: true}, take, meetingStartTime); err != nil || len(again) > 0 {
+			again, err := meeting.Decide(after, meeting.Actor{Person: who, IsRoomSecretary: true}, take, meetingStartTime)
+			if err != nil || len(again) > 0 {
 				t.Errorf("%s: once more: %v, %v", phase, again, err)
 			}
 		}

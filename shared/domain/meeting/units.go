@@ -77,7 +77,8 @@ func (c Describe) applyTo(current Description) Description {
 
 // normalizeDescription validates a description. An empty host unit keeps the current one. The body's unit is the default host.
 func (d *decision) normalizeDescription(desc Description) (Description, error) {
-	old, structure := d.state.Description, d.actor.Roster.Org
+	old := d.state.Description
+	structure := d.actor.Roster.Org
 	desc.HostUnit = cmp.Or(desc.HostUnit, old.HostUnit, structure.Bodies[desc.Body].Unit)
 	switch {
 	case desc.Body != old.Body && desc.Body != "" && structure.Bodies[desc.Body].ID == "":
@@ -97,7 +98,8 @@ func (d *decision) normalizeDescription(desc Description) (Description, error) {
 // mayChooseOrganizers reports whether the actor may give the meeting the host unit and the body of desc. In a unit's
 // draft, both must belong to the units that the actor administers (SPEC U14).
 func (d *decision) mayChooseOrganizers(desc Description) bool {
-	s, structure := d.state, d.actor.Roster.Org
+	s := d.state
+	structure := d.actor.Roster.Org
 	if d.actor.IsRoomSecretary || s.Exists() && (!s.IsUnitDraft || desc.HostUnit == s.HostUnit && desc.Body == s.Body) {
 		return true
 	}
@@ -113,7 +115,11 @@ func (a Actor) participantOn(who PersonID, day org.Date) (p Participant, ok bool
 
 // WithMembership returns the participant with the rights of a member of a standing body.
 func (p Participant) WithMembership(m org.Membership) Participant {
-	p.Person, p.Member, p.Chairman, p.WholeMeetingGuest, p.StandInFor = m.Person, true, m.Role == org.Chairman, false, ""
+	p.Person = m.Person
+	p.Member = true
+	p.Chairman = m.Role == org.Chairman
+	p.WholeMeetingGuest = false
+	p.StandInFor = ""
 	p.Roles = slices.DeleteFunc(slices.Clone(p.Roles), func(r Role) bool { return r == Guest })
 	if m.Role != org.OrdinaryMember && !p.HasRole(Chair) {
 		p.Roles = append([]Role{Chair}, p.Roles...)
@@ -210,10 +216,12 @@ func (d *decision) removeReplacedAttendees(unit org.UnitID, added, named []Perso
 func (s State) applyUnitInvitation(b UnitInvited) State {
 	units := map[org.UnitID]UnitInvitation{}
 	maps.Copy(units, s.InvitedUnits)
-	if units[b.Unit] = b.UnitInvitation; b.Name == "" {
+	units[b.Unit] = b.UnitInvitation
+	if b.Name == "" {
 		delete(units, b.Unit)
 	}
-	if s.InvitedUnits = units; len(units) == 0 {
+	s.InvitedUnits = units
+	if len(units) == 0 {
 		s.InvitedUnits = nil // as after restoring a snapshot
 	}
 	return s

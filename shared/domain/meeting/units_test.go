@@ -141,7 +141,8 @@ func TestUnitAdministratorDraftsAndTheOfficeSends(t *testing.T) { // [U14]
 	expect("head", meeting.Publish{}, "bad_state")
 	expect(secretary, meeting.Publish{}, "bad_state")
 	w.mustDo(t, "head", meeting.AddItem{ID: "staff", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nhân sự"}, Restricted: true})
-	if w.mustDo(t, secretary, meeting.TakeOver{}); !w.state.MaySeeItem(secretary, "staff") {
+	w.mustDo(t, secretary, meeting.TakeOver{})
+	if !w.state.MaySeeItem(secretary, "staff") {
 		t.Error("no secretary can change the author's restricted item")
 	}
 	expect(secretary, meeting.TakeOver{}, "=")

@@ -63,7 +63,10 @@ func (d *decision) fillVacancy(c SetParticipant) error {
 		return closed
 	}
 	wanted.Honorific = old.Honorific
-	wanted.Name, wanted.Position, wanted.Unit, wanted.Order = old.Name, old.Position, old.Unit, old.Order
+	wanted.Name = old.Name
+	wanted.Position = old.Position
+	wanted.Unit = old.Unit
+	wanted.Order = old.Order
 	if wanted.equal(old) && (old.HasRole(Chair) || old.HasRole(Secretary)) {
 		return nil // a retry
 	}

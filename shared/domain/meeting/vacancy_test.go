@@ -21,7 +21,8 @@ func TestVacanciesAreFilledAfterClosing(t *testing.T) { // [O2]
 		"item with only one reader": {[]meeting.PersonID{viceChair, member}, restrictedMinutesRef, meeting.Chair, secretary, []meeting.PersonID{member, secondSecretary}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w, removed := newClosedMeeting(t), map[meeting.PersonID]bool{}
+			w := newClosedMeeting(t)
+			removed := map[meeting.PersonID]bool{}
 			decide := func(sender meeting.PersonID, cmd meeting.Command) ([]meeting.Event, error) {
 				return meeting.Decide(w.state, meeting.Actor{Person: sender, RemovedFromRoster: removed}, cmd, w.now)
 			}

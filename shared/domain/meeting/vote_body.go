@@ -10,7 +10,8 @@ import (
 
 // checkVoteFitsBody refuses a vote whose result would not be a decision of the meeting's body.
 func (d *decision) checkVoteFitsBody(item ItemID, p VotePlan) error {
-	s, room := d.state, d.actor.Roster
+	s := d.state
+	room := d.actor.Roster
 	switch day := max(s.Day(d.now), org.DateOf(d.now)); {
 	case s.Body == "":
 	case isRuleOfOtherBody(p.Poll.Rule, room, s.Body):
@@ -24,7 +25,8 @@ func (d *decision) checkVoteFitsBody(item ItemID, p VotePlan) error {
 // contradictsMembership compares a roll with the body's memberships on a day. Until the body has a member list, it accepts
 // members of the meeting who have no membership at any time.
 func (s State) contradictsMembership(roll poll.VoterRoll, room roster.State, day org.Date) bool {
-	isCurrent, current := map[PersonID]bool{}, room.Org.MembersOn(s.Body, day)
+	isCurrent := map[PersonID]bool{}
+	current := room.Org.MembersOn(s.Body, day)
 	for _, m := range current {
 		isCurrent[m.Person] = true
 		if room.People[m.Person].ID != "" && (!s.People[m.Person].Member || m.Role == org.Chairman && roll.Chairman != m.Person) {

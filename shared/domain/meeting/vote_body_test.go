@@ -21,7 +21,8 @@ func twoBodies() *roster.State {
 			Need: roster.Fraction{Num: 1, Den: 2, More: true}, StandIns: true, RecusedLeaveBase: true}}}
 	var members []org.Membership
 	for _, who := range sevenMembers {
-		room.People[who], members = roster.Person{ID: who, Name: string(who)}, append(members, org.Membership{Person: who})
+		room.People[who] = roster.Person{ID: who, Name: string(who)}
+		members = append(members, org.Membership{Person: who})
 	}
 	members[0].Role = org.Chairman
 	room.Org.Bodies = map[org.BodyID]org.Body{"committee": {ID: "committee", Members: members, Rules: []string{"own"}},
@@ -32,7 +33,8 @@ func twoBodies() *roster.State {
 // newSessionOf returns an open meeting of one of twoBodies, with all members present.
 func newSessionOf(t *testing.T, body org.BodyID) matterScript {
 	w := newBodyOfSeven(t, 7)
-	w.room, w.state.Body = twoBodies(), body
+	w.room = twoBodies()
+	w.state.Body = body
 	return matterScript{w, t}
 }
 
@@ -47,7 +49,8 @@ func TestDecisionNeedsTheMembersOfTheBody(t *testing.T) { // [Q2]
 			s.room.Org.Bodies["council"] = org.Body{ID: "council", Members: m[:6]}
 		},
 		"a term ends on the first day": func(s matterScript, m []org.Membership) {
-			m[6].Until, s.now = org.DateOf(s.now), s.now.AddDate(0, 0, 1)
+			m[6].Until = org.DateOf(s.now)
+			s.now = s.now.AddDate(0, 0, 1)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -72,7 +75,8 @@ func TestBodyIsFixedByItsFirstDecision(t *testing.T) { // [U5]
 }
 
 func TestCouncilDoesNotUseTheRulesOfTheCommittee(t *testing.T) { // [Q2] [U5]
-	s, plan := newSessionOf(t, "council"), draftPlan(meeting.Adoption)
+	s := newSessionOf(t, "council")
+	plan := draftPlan(meeting.Adoption)
 	plan.Poll.Rule = poll.RuleFromRoster(s.room.VotingRules["own"])
 	s.accept(prepareOnAlpha("v", plan))
 	s.refuse(meeting.RuleOfOtherBody, openV)
@@ -93,7 +97,8 @@ func TestElectionTakesTheEffectOfARecusalFromTheBody(t *testing.T) { // [U5]
 }
 
 func TestChairmanCannotReplaceAQualifiedMajority(t *testing.T) { // [Q16]
-	w, plan := newBodyOfSeven(t, 7), planWithLateArrivals()
+	w := newBodyOfSeven(t, 7)
+	plan := planWithLateArrivals()
 	plan.Poll.Rule.Need = poll.RequiredFraction{Num: 2, Den: 3}
 	w.openWithPlan(t, "v", plan)
 	if r := w.castAndAnnounce(t, "v", 0, 0, 0, 1, 1, 1); r.Verdict != poll.Failed {
@@ -112,7 +117,8 @@ func TestTwoWrittenAnswersMakeNoQuorum(t *testing.T) { // [Q2]
 }
 
 func TestMemberCannotOverruleTheRollCall(t *testing.T) { // [C20]
-	checkIn, leave := meeting.RecordPresence{As: attendance.Present}, meeting.RecordPresence{As: attendance.Left}
+	checkIn := meeting.RecordPresence{As: attendance.Present}
+	leave := meeting.RecordPresence{As: attendance.Left}
 	for _, as := range []attendance.Presence{attendance.Absent, attendance.AttendsByPhone} {
 		w := newBodyOfSeven(t, 4)
 		w.mark(t, as, "m5")
@@ -141,7 +147,8 @@ func TestSecondSittingWithAVoteCannotBeUndone(t *testing.T) {
 }
 
 func TestTellersArePresentAndNoCandidates(t *testing.T) { // [Q19]
-	s, withTeller := matterScript{newBodyOfSeven(t, 5), t}, electionPlan(1, "AB")
+	s := matterScript{newBodyOfSeven(t, 5), t}
+	withTeller := electionPlan(1, "AB")
 	appoint := func(who ...meeting.PersonID) meeting.Command {
 		return meeting.AppointTellers{Item: "alpha", Vote: "v", People: who}
 	}
@@ -160,7 +167,8 @@ func TestTellersArePresentAndNoCandidates(t *testing.T) { // [Q19]
 }
 
 func TestCopyOfAFileIsNotAdoptedAgain(t *testing.T) { // [Q21]
-	s, ofCopy := matterScript{newOpenMeeting(t), t}, draftPlan(meeting.Adoption)
+	s := matterScript{newOpenMeeting(t), t}
+	ofCopy := draftPlan(meeting.Adoption)
 	ofCopy.About.Document = "report"
 	s.accept(replaceAnnex("a"), prepareOnAlpha("failed", ofCopy), prepareOnAlpha("first", draftPlan(meeting.Adoption)))
 	s.hold("failed", 0, 3, 0)
@@ -194,7 +202,8 @@ func TestBodyWithOnlyItsChairmanRecordedCanVote(t *testing.T) { // [Q2]
 	s := newSessionOf(t, "council")
 	s.room.Org.Bodies["council"] = org.Body{ID: "council", Members: s.room.Org.Bodies["council"].Members[:1]}
 	request := draftConsultation(t, sampleConsultationPlan()).State
-	if request.Body = "council"; request.DiffersFromBody(*s.room, s.now) {
+	request.Body = "council"
+	if request.DiffersFromBody(*s.room, s.now) {
 		t.Error("only the Chairman can be asked in writing")
 	}
 	s.accept(prepareOnAlpha("v", draftPlan(meeting.Adoption)), openV)
@@ -203,14 +212,16 @@ func TestBodyWithOnlyItsChairmanRecordedCanVote(t *testing.T) { // [Q2]
 func TestSessionGoesOnAfterATermEnds(t *testing.T) { // [Q2]
 	s := newSessionOf(t, "council")
 	s.hold(liveResultsVoteID, 3, 0, 0)
-	s.room.Org.Bodies["council"].Members[6].Until, s.now = org.DateOf(s.now), s.now.AddDate(0, 0, 1)
+	s.room.Org.Bodies["council"].Members[6].Until = org.DateOf(s.now)
+	s.now = s.now.AddDate(0, 0, 1)
 	former := s.state.People["m7"]
 	former.Member = false
 	s.accept(meeting.SetParticipant{Participant: former}, prepareOnAlpha("v", draftPlan(meeting.Adoption)), openV)
 }
 
 func TestDecisionNeedsTheQuorumOfTheBody(t *testing.T) { // [U5]
-	s, plan := newSessionOf(t, "council"), draftPlan(meeting.Adoption)
+	s := newSessionOf(t, "council")
+	plan := draftPlan(meeting.Adoption)
 	plan.Poll.Rule, _ = poll.BuiltinRule(poll.RuleSetMajorityOfPresent)
 	s.mark(t, attendance.Left, "m4", "m5", "m6", "m7")
 	s.openWithPlan(t, "v", plan)
@@ -221,7 +232,9 @@ func TestDecisionNeedsTheQuorumOfTheBody(t *testing.T) { // [U5]
 
 func TestAnonymousWrittenAnswersNeedAQuorum(t *testing.T) { // [Q2]
 	plan := draftPlan(meeting.Adoption)
-	plan.InAdvance, plan.Poll.Mode, plan.Poll.Rule.Base = true, poll.Secret, poll.OfBallotsCast
+	plan.InAdvance = true
+	plan.Poll.Mode = poll.Secret
+	plan.Poll.Rule.Base = poll.OfBallotsCast
 	roll := newBodyOfSeven(t, 7).state.CurrentVoterRoll("alpha", plan)
 	for _, votes := range []poll.Votes{{Manual: new(threeBallots(3, 0, 0))}, {Secret: []poll.Ballot{{Marks: []int{0}}}, BallotsIssued: 5}} {
 		if r := poll.Tally(plan.Poll, roll, votes); r.Reason != poll.NoQuorum {

@@ -188,7 +188,8 @@ func (c Content) applyVoteCasting(e Event) (Content, bool) {
 }
 
 func (v *Voting) addVoter(who, onBehalfOf PersonID) {
-	if v.Voted = v.Voted.With(who); onBehalfOf == who {
+	v.Voted = v.Voted.With(who)
+	if onBehalfOf == who {
 		v.Entered = v.Entered.With(who)
 	} else {
 		v.Entered = v.Entered.Without(who)

@@ -223,13 +223,27 @@ func (c Content) applyVoteEnd(e Event) (Content, bool) {
 	case VoteHeldOpen:
 		return c.withVote(b.Vote, func(v *Voting) { v.OfflineVoters = b.CutOff })
 	case VoteClosed:
-		return c.withVote(b.Vote, func(v *Voting) { v.State, v.Cause, v.Closed, v.OfflineVoters = PollClosed, b.Cause, e.At, nil })
+		return c.withVote(b.Vote, func(v *Voting) {
+			v.State = PollClosed
+			v.Cause = b.Cause
+			v.Closed = e.At
+			v.OfflineVoters = nil
+		})
 	case VoteTallied:
 		return c.withVote(b.Vote, func(v *Voting) { v.State = Tallied })
 	case VoteCancelled:
-		return c.withVote(b.Vote, func(v *Voting) { v.State, v.Reason, v.CancelledAt, v.OfflineVoters = Cancelled, b.Reason, e.At, nil })
+		return c.withVote(b.Vote, func(v *Voting) {
+			v.State = Cancelled
+			v.Reason = b.Reason
+			v.CancelledAt = e.At
+			v.OfflineVoters = nil
+		})
 	case VoteAnnulled:
-		return c.withVote(b.Vote, func(v *Voting) { v.State, v.Reason, v.AnnulledAt = Annulled, b.Reason, e.At })
+		return c.withVote(b.Vote, func(v *Voting) {
+			v.State = Annulled
+			v.Reason = b.Reason
+			v.AnnulledAt = e.At
+		})
 	case VoteCorrected:
 		return c.withVote(b.Vote, func(v *Voting) {
 			v.Corrections = append(slices.Clip(v.Corrections), ResultCorrection{v.Result, b.Reason, e.At})
@@ -237,7 +251,10 @@ func (c Content) applyVoteEnd(e Event) (Content, bool) {
 		})
 	case VoteAnnounced:
 		return c.withVote(b.Vote, func(v *Voting) {
-			v.State, v.Result, v.Digest, v.AnnouncedAt = Announced, b.Result, b.Digest, e.At
+			v.State = Announced
+			v.Result = b.Result
+			v.Digest = b.Digest
+			v.AnnouncedAt = e.At
 			if len(b.Choices) > 0 {
 				v.Choices = NewPersonMap(b.Choices)
 			}

@@ -13,9 +13,11 @@ import (
 func TestSecretaryCorrectsAnEntryButNoVotersOwnBallot(t *testing.T) {
 	for _, mode := range []poll.Mode{poll.NamesShownLive, poll.NamesShownAfterResult} {
 		for _, allowsChanges := range []bool{false, true} {
-			w, id := newOpenMeeting(t), liveResultsVoteID
+			w := newOpenMeeting(t)
+			id := liveResultsVoteID
 			plan := w.voteByID(id).Plan
-			plan.Poll.Mode, plan.Poll.AllowChanges = mode, allowsChanges
+			plan.Poll.Mode = mode
+			plan.Poll.AllowChanges = allowsChanges
 			w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: id, Plan: plan})
 			w.mustDo(t, chair, meeting.PoseVote{Item: "alpha", Vote: id})
 			w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: id})
@@ -68,7 +70,8 @@ func TestPaperBallotsAreCountedInABreakAfterAVoterHasLeft(t *testing.T) {
 }
 
 func TestPaperVoteCannotBeOpenedAndIsCountedAfterItsHeadTellerHasLeft(t *testing.T) {
-	w, id := newOpenMeeting(t), secretVoteID
+	w := newOpenMeeting(t)
+	id := secretVoteID
 	plan := w.voteByID(id).Plan
 	plan.Manual = true
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: id, Plan: plan})
@@ -89,7 +92,8 @@ func TestPaperVoteCannotBeOpenedAndIsCountedAfterItsHeadTellerHasLeft(t *testing
 }
 
 func TestDelayedAnnouncementDoesNotPublishARecount(t *testing.T) {
-	w, id := newOpenMeeting(t), secretVoteID
+	w := newOpenMeeting(t)
+	id := secretVoteID
 	for _, counts := range [][]int{{2, 1, 0}, {1, 2, 0}} {
 		w.mustDo(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: id, Tally: poll.ManualTally{Counts: counts, Cast: 3, Chairman: -1}})
 	}

@@ -63,7 +63,8 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 		}
 	}
 	v = d.updateVoteRule(c.Item, v)
-	atVote, wasHeldEarlier := d.state, d.state.wasHeldBeforeSuspension(c.Item, v)
+	atVote := d.state
+	wasHeldEarlier := d.state.wasHeldBeforeSuspension(c.Item, v)
 	if wasHeldEarlier {
 		atVote = d.state.withAttendanceAtSuspension(c.Item, v)
 	}
@@ -79,7 +80,8 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	if err != nil {
 		return err
 	}
-	if sealed := d.state.Sealed[c.Item].Votes[c.Vote]; again && sealed.Counted && sealed.Result.Equal(result) && slices.Equal(v.Roll.Absent, roll.Absent) {
+	sealed := d.state.Sealed[c.Item].Votes[c.Vote]
+	if again && sealed.Counted && sealed.Result.Equal(result) && slices.Equal(v.Roll.Absent, roll.Absent) {
 		return nil
 	}
 	sincePosed := countsLeavers || wasHeldEarlier
@@ -96,7 +98,8 @@ func (d *decision) checkFirstTally(item ItemID, v Voting) error {
 	if v.State != Prepared && v.State != QuestionDisplayed {
 		return newRefusal(BadState, string(v.State))
 	}
-	check, manual := *d, v
+	check := *d
+	manual := v
 	manual.Plan.Manual = true
 	if v.State == QuestionDisplayed && d.state.Phase == Paused { // tellers count during a break
 		check.state.Phase = Open
@@ -150,7 +153,8 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 // RollForManualTally returns the widest roll against which counts are checked if they are entered or corrected now. The first
 // entry fixes the base, and the announcement fixes who was present.
 func (s State) RollForManualTally(item ItemID, v Voting) poll.VoterRoll {
-	leavers, before := s.leftDuringPaperVote(v), s.withAttendanceAtSuspension(item, v)
+	leavers := s.leftDuringPaperVote(v)
+	before := s.withAttendanceAtSuspension(item, v)
 	for who := range s.Attendance {
 		if before.IsPresent(who) && !s.IsPresent(who) {
 			leavers = append(leavers, who)
@@ -181,7 +185,8 @@ func (s State) withAttendanceAtSuspension(item ItemID, v Voting) State {
 	if !s.wasSuspendedSincePosed(item, v) {
 		return s
 	}
-	register, since := attendance.Register{}, s.Items[item].SuspendedAt
+	register := attendance.Register{}
+	since := s.Items[item].SuspendedAt
 	for who, entries := range s.Attendance {
 		register[who] = slices.DeleteFunc(slices.Clone(entries), func(e attendance.PresenceChange) bool {
 			return e.At.After(since) && (e.As == attendance.Present || e.As == attendance.Left)
@@ -208,7 +213,8 @@ func (s State) leftDuringPaperVote(v Voting) (out []PersonID) {
 		return nil
 	}
 	for who, entries := range s.Attendance {
-		if n := len(entries); n > 1 && entries[n-2].As == attendance.Present && entries[n-1].As == attendance.Left && entries[n-1].At.After(v.Posed) {
+		n := len(entries)
+		if n > 1 && entries[n-2].As == attendance.Present && entries[n-1].As == attendance.Left && entries[n-1].At.After(v.Posed) {
 			out = append(out, who)
 		}
 	}

@@ -38,7 +38,8 @@ func TestShowOfHands(t *testing.T) {
 	if v.State != meeting.Tallied || v.Cause != meeting.ClosedByManualTally || v.Plan.About.Version != 1 || v.Result.Verdict != "" {
 		t.Fatalf("%+v", v)
 	}
-	if r := w.state.Sealed["alpha"].Votes[liveResultsVoteID].Result; r.Reason != poll.TiedChairmanDidNotVote || r.Absent != 1 || r.NotVoted != 0 {
+	r := w.state.Sealed["alpha"].Votes[liveResultsVoteID].Result
+	if r.Reason != poll.TiedChairmanDidNotVote || r.Absent != 1 || r.NotVoted != 0 {
 		t.Errorf("%+v", r)
 	}
 	if err := enter(poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}); err != nil { // re-entered before the result is announced
@@ -79,7 +80,8 @@ func TestManualTallyCannotOverwriteElectronicBallots(t *testing.T) {
 		t.Errorf("when it is counted: %v", err)
 	}
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID})
-	if _, err := w.do(chair, meeting.CorrectManualTally{Item: "alpha", Vote: liveResultsVoteID, Tally: newShowOfHandsTally(0, 3, 0), Reason: "Khác"}); refusalCode(err) != meeting.BadState {
+	_, err := w.do(chair, meeting.CorrectManualTally{Item: "alpha", Vote: liveResultsVoteID, Tally: newShowOfHandsTally(0, 3, 0), Reason: "Khác"})
+	if refusalCode(err) != meeting.BadState {
 		t.Errorf("when it is announced: %v", err)
 	}
 }
@@ -98,7 +100,8 @@ func TestPaperBallots(t *testing.T) {
 func TestConfidenceVoteWithPaperBallots(t *testing.T) {
 	w := newOpenMeeting(t)
 	plan, _ := meeting.VoteTemplate(meeting.TemplateVoteOfConfidence)
-	plan.Question, plan.Poll.Options = "Lấy phiếu tín nhiệm", []poll.Option{{Label: "A"}, {Label: "B"}}
+	plan.Question = "Lấy phiếu tín nhiệm"
+	plan.Poll.Options = []poll.Option{{Label: "A"}, {Label: "B"}}
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "paper", Plan: plan})
 	figures := func(rows ...[]int) poll.ManualTally { return poll.ManualTally{Grades: rows, Cast: 3, Chairman: -1} }
 	enter := func(f poll.ManualTally) error {
@@ -162,7 +165,8 @@ func TestPaperBallotsAreCountedInTheirSitting(t *testing.T) {
 	plan.Manual = true
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: secretVoteID, Plan: plan})
 	w.mustDo(t, chair, meeting.PoseVote{Item: "alpha", Vote: secretVoteID})
-	if w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running}); w.state.Items["alpha"].State != meeting.Suspended {
+	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
+	if w.state.Items["alpha"].State != meeting.Suspended {
 		t.Errorf("while the tellers count, the item is %s", w.state.Items["alpha"].State)
 	}
 	if _, err := w.do(chair, meeting.EndSitting{}); refusalCode(err) != meeting.TallyMissing {
@@ -210,7 +214,8 @@ func TestCountsEnteredDuringAnotherItemKeepTheVotersOfThatTime(t *testing.T) {
 
 func TestShowOfHandsAfterItsItemResumesCountsThosePresent(t *testing.T) {
 	for cast, wantAbsent := range map[int]int{2: 1, 3: 0} { // three hands show that the vote was held before the member left
-		w, id := newOpenMeeting(t), liveResultsVoteID
+		w := newOpenMeeting(t)
+		id := liveResultsVoteID
 		plan := w.voteByID(id).Plan
 		plan.Manual = true
 		w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: id, Plan: plan})

@@ -232,7 +232,10 @@ func (c Content) deferAdoption(vote VoteID) Content {
 	amendment, _ := c.FindVote(vote)
 	for _, v := range c.Votes {
 		if amendment.Plan.Kind == Amendment && v.Plan.Kind == Adoption && v.State == QuestionDisplayed && v.Plan.draft() == amendment.Plan.draft() {
-			c, _ = c.withVote(v.ID, func(v *Voting) { v.State, v.Posed = Prepared, time.Time{} })
+			c, _ = c.withVote(v.ID, func(v *Voting) {
+				v.State = Prepared
+				v.Posed = time.Time{}
+			})
 		}
 	}
 	return c
@@ -241,14 +244,22 @@ func (c Content) deferAdoption(vote VoteID) Content {
 func (c Content) applyVoteOpening(e Event) (Content, bool) {
 	switch b := e.Body.(type) {
 	case VotePosed:
-		return c.deferAdoption(b.Vote).withVote(b.Vote, func(v *Voting) { v.State, v.Posed = QuestionDisplayed, e.At })
+		return c.deferAdoption(b.Vote).withVote(b.Vote, func(v *Voting) {
+			v.State = QuestionDisplayed
+			v.Posed = e.At
+		})
 	case VoteOpened:
 		return c.deferAdoption(b.Vote).withVote(b.Vote, func(v *Voting) {
-			v.State, v.Roll, v.Opened, v.Deadline, v.Key = AcceptingBallots, b.Roll, e.At, b.Deadline, b.Key
+			v.State = AcceptingBallots
+			v.Roll = b.Roll
+			v.Opened = e.At
+			v.Deadline = b.Deadline
+			v.Key = b.Key
 			if b.SincePosed {
 				v.Opened = v.Posed
 			}
-			v.Plan.About, v.AbsentAtOpening = b.About, b.Roll.Absent
+			v.Plan.About = b.About
+			v.AbsentAtOpening = b.Roll.Absent
 			doc, _ := c.Document(b.About.Document)
 			v.TextVersion = doc.LatestVersion().Number
 			if v.Order == 0 { // a manual tally that is entered again keeps its place
@@ -260,7 +271,10 @@ func (c Content) applyVoteOpening(e Event) (Content, bool) {
 	case VotersReminded:
 		return c.withVote(b.Vote, func(v *Voting) { v.Reminded++ })
 	case VoteExtended:
-		return c.withVote(b.Vote, func(v *Voting) { v.Deadline, v.OfflineVoters = b.Until, nil })
+		return c.withVote(b.Vote, func(v *Voting) {
+			v.Deadline = b.Until
+			v.OfflineVoters = nil
+		})
 	}
 	return c, false
 }

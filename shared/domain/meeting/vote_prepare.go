@@ -115,7 +115,8 @@ func (d *decision) normalizeVotePlan(item ItemID, p VotePlan) (VotePlan, error) 
 		return p, newRefusal(Invalid, "template")
 	}
 	var what string
-	if p.Poll, what = p.Poll.Normalize(); what != "" {
+	p.Poll, what = p.Poll.Normalize()
+	if what != "" {
 		return p, newRefusal(Invalid, what)
 	}
 	p.Kind = cmp.Or(p.Kind, Procedural)
@@ -288,7 +289,10 @@ func (c Content) applyVotePreparation(e Event) (Content, bool) {
 		}
 		return next, true
 	case TellersAppointed:
-		return c.withVote(b.Vote, func(v *Voting) { v.Tellers, v.HeadTeller = b.People, b.Head })
+		return c.withVote(b.Vote, func(v *Voting) {
+			v.Tellers = b.People
+			v.HeadTeller = b.Head
+		})
 	case VoteRemoved:
 		if _, ok := c.FindVote(b.Vote); !ok {
 			return c, false

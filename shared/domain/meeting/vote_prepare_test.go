@@ -20,13 +20,19 @@ func TestInvalidVotePlansAreRefused(t *testing.T) {
 		"no page":        func(p *meeting.VotePlan) { p.About = meeting.PageRef{Document: "report", Page: 6} },
 		"electors":       func(p *meeting.VotePlan) { p.Electors = "friends" },
 		"named nobody":   func(p *meeting.VotePlan) { p.Electors = meeting.NamedElectors },
-		"named stranger": func(p *meeting.VotePlan) { p.Electors, p.Named = meeting.NamedElectors, []meeting.PersonID{outsider} },
-		"backwards":      func(p *meeting.VotePlan) { p.Seconds = -1 },
-		"a year":         func(p *meeting.VotePlan) { p.Seconds = 365 * 24 * 3600 },
-		"two ends":       func(p *meeting.VotePlan) { p.Seconds, p.Until = 60, meetingStartTime },
-		"year 1":         func(p *meeting.VotePlan) { p.Until = time.Date(1, 2, 3, 0, 0, 0, 0, time.UTC) },
-		"poll":           func(p *meeting.VotePlan) { p.Poll.Options = nil },
-		"template":       func(p *meeting.VotePlan) { p.Template = "a b" },
+		"named stranger": func(p *meeting.VotePlan) {
+			p.Electors = meeting.NamedElectors
+			p.Named = []meeting.PersonID{outsider}
+		},
+		"backwards": func(p *meeting.VotePlan) { p.Seconds = -1 },
+		"a year":    func(p *meeting.VotePlan) { p.Seconds = 365 * 24 * 3600 },
+		"two ends": func(p *meeting.VotePlan) {
+			p.Seconds = 60
+			p.Until = meetingStartTime
+		},
+		"year 1":   func(p *meeting.VotePlan) { p.Until = time.Date(1, 2, 3, 0, 0, 0, 0, time.UTC) },
+		"poll":     func(p *meeting.VotePlan) { p.Poll.Options = nil },
+		"template": func(p *meeting.VotePlan) { p.Template = "a b" },
 	} {
 		p := newVotePlan(poll.NamesShownLive)
 		change(&p)

@@ -131,7 +131,8 @@ func (s State) mayHoldSeat(who, seat PersonID, item ItemID, v Voting) bool {
 // withCurrentHolders returns the vote's roll with the holders that the roll call gives now. A seat stays with the
 // person who has voted for it. Otherwise its owner comes before the stand-ins.
 func (s State) withCurrentHolders(item ItemID, v Voting) poll.VoterRoll {
-	r, standIns := v.Roll, s.standInsBySeat(v.Plan)
+	r := v.Roll
+	standIns := s.standInsBySeat(v.Plan)
 	if v.Plan.InAdvance {
 		return r
 	}

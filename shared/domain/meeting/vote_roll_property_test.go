@@ -60,13 +60,15 @@ func (o *rollOracle) currentBase() map[meeting.PersonID]bool {
 }
 
 func (o *rollOracle) changeRoll() {
-	who, standIn := oneOf[meeting.PersonID](o, "m4", "m5", "m6", "m8"), oneOf[meeting.PersonID](o, "s1", "s2")
+	who := oneOf[meeting.PersonID](o, "m4", "m5", "m6", "m8")
+	standIn := oneOf[meeting.PersonID](o, "s1", "s2")
 	as := oneOf(o, attendance.Present, attendance.Present, attendance.Present, attendance.Left, attendance.Absent, attendance.AttendsByPhone)
 	mark := meeting.RecordPresence{People: []meeting.PersonID{oneOf(o, who, standIn)}, As: as}
 	c := oneOf[meeting.Command](o, mark, mark, mark, mark, correction(who, as), setMember(who), setMember(who),
 		setStandIn(standIn, who), setStandIn(standIn, who), setStandIn(oneOf(o, who, standIn), ""),
 		meeting.RemoveParticipant{Person: oneOf(o, who, standIn)}, recuse(who), meeting.WithdrawRecusal{Item: "alpha", Person: who})
-	wasPresent, before := maps.Clone(o.present), maps.Clone(o.people)
+	wasPresent := maps.Clone(o.present)
+	before := maps.Clone(o.people)
 	if !o.try(secretary, c) {
 		return
 	}
@@ -91,7 +93,9 @@ func (o *rollOracle) changeRoll() {
 }
 
 func (o *rollOracle) noteChange(who, standIn meeting.PersonID, wasPresent bool, before map[meeting.PersonID]meeting.Participant) {
-	isOpen, oldSeat, seat := o.vote != "", before[standIn].StandInFor, o.people[standIn].StandInFor
+	isOpen := o.vote != ""
+	oldSeat := before[standIn].StandInFor
+	seat := o.people[standIn].StandInFor
 	o.reach("arrival", isOpen && !wasPresent && o.present[who])
 	o.reach("leaving", isOpen && wasPresent && !o.present[who])
 	o.reach("mandate begins", isOpen && oldSeat == "" && seat != "")
@@ -117,10 +121,14 @@ func (o *rollOracle) replaceDraft() { o.try(secretary, replaceAnnex(fmt.Sprint(o
 // prepare tries to prepare a procedural vote, a vote on the draft, or the next round of the election.
 func (o *rollOracle) prepare(id meeting.VoteID) bool {
 	p := newVotePlan(oneOf(o, poll.NamesShownLive, poll.NamesShownAfterResult, poll.Secret))
-	p.Poll.Rule, p.AllowLate, p.Poll.AllowChanges = o.rule, oneOf(o, true, true, false), p.Poll.Mode == poll.NamesShownLive
-	switch p.Kind = oneOf(o, meeting.Procedural, meeting.Election, meeting.Amendment, meeting.Amendment, meeting.Adoption); p.Kind {
+	p.Poll.Rule = o.rule
+	p.AllowLate = oneOf(o, true, true, false)
+	p.Poll.AllowChanges = p.Poll.Mode == poll.NamesShownLive
+	p.Kind = oneOf(o, meeting.Procedural, meeting.Election, meeting.Amendment, meeting.Amendment, meeting.Adoption)
+	switch p.Kind {
 	case meeting.Procedural:
-		if p.Electors = oneOf(o, meeting.Members, meeting.Everybody, meeting.NamedElectors); p.Electors == meeting.NamedElectors {
+		p.Electors = oneOf(o, meeting.Members, meeting.Everybody, meeting.NamedElectors)
+		if p.Electors == meeting.NamedElectors {
 			p.Named = []meeting.PersonID{chair, delegate}
 		}
 	case meeting.Election:
@@ -139,10 +147,14 @@ func (o *rollOracle) open(id meeting.VoteID) bool {
 	if !o.prepare(id) || !o.try(chair, meeting.OpenVote{Item: "alpha", Vote: id}) {
 		return false
 	}
-	if o.vote, o.plan = id, o.w.voteByID(id).Plan; o.plan.Kind == meeting.Election {
+	o.vote = id
+	o.plan = o.w.voteByID(id).Plan
+	if o.plan.Kind == meeting.Election {
 		o.round = id
 	}
-	o.voterBySeat, o.heldAtOpen, o.favourite = map[meeting.PersonID]meeting.PersonID{}, map[meeting.PersonID]bool{}, oneOf(o, 0, 0, 0, 1)
+	o.voterBySeat = map[meeting.PersonID]meeting.PersonID{}
+	o.heldAtOpen = map[meeting.PersonID]bool{}
+	o.favourite = oneOf(o, 0, 0, 0, 1)
 	o.base = o.currentBase()
 	for seat := range o.base {
 		o.heldAtOpen[seat] = o.isAttended(seat)
@@ -174,10 +186,12 @@ func (o *rollOracle) isAttended(seat meeting.PersonID) bool {
 
 func (o *rollOracle) cast() {
 	who := oneOf(o, chair, viceChair, member, "m7", delegate, "m4", "m5", "m6", "m8", "s1", "s2")
-	sender, seat := oneOf(o, who, secretary), cmp.Or(o.people[who].StandInFor, who)
+	sender := oneOf(o, who, secretary)
+	seat := cmp.Or(o.people[who].StandInFor, who)
 	var c meeting.Command = meeting.CastVote{Item: "alpha", Vote: o.vote, Person: who, Ballot: o.ballot()}
 	if o.plan.Poll.Mode == poll.Secret {
-		sender, c = who, meeting.TakeBallot{Item: "alpha", Vote: o.vote}
+		sender = who
+		c = meeting.TakeBallot{Item: "alpha", Vote: o.vote}
 	}
 	mayUseSeat := o.present[who] && o.base[seat] && (o.plan.AllowLate || o.heldAtOpen[seat])
 	if before := len(o.w.events); !o.try(sender, c) || len(o.w.events) == before {
@@ -197,7 +211,8 @@ func (o *rollOracle) cast() {
 }
 
 func (o *rollOracle) closeAndCompare() {
-	count, present := meeting.CountVote{Item: "alpha", Vote: o.vote}, 0
+	count := meeting.CountVote{Item: "alpha", Vote: o.vote}
+	present := 0
 	for seat := range o.base {
 		who := o.voterBySeat[seat]
 		if o.people[seat].Member && (who != "" || o.isAttended(seat) && (o.plan.AllowLate || o.heldAtOpen[seat])) {
@@ -231,16 +246,19 @@ func playRandomMeeting(t *testing.T, body org.BodyID, seed uint64) map[string]bo
 	for _, who := range sevenMembers {
 		o.present[who] = true
 	}
-	if o.rule, _ = poll.BuiltinRule(poll.RuleSetCouncil); body == "committee" {
+	o.rule, _ = poll.BuiltinRule(poll.RuleSetCouncil)
+	if body == "committee" {
 		o.rule = poll.RuleFromRoster(w.room.VotingRules["own"])
 	}
 	ledger := newMatterLedger(o.reached)
 	for n := range 20 {
-		id, seen := meeting.VoteID(fmt.Sprint("v", n)), len(w.events)
+		id := meeting.VoteID(fmt.Sprint("v", n))
+		seen := len(w.events)
 		for range 5 {
 			oneOf(o, o.changeRoll, o.changeRoll, o.changeRoll, o.replaceDraft)()
 		}
-		if o.recordMembership(); o.open(id) {
+		o.recordMembership()
+		if o.open(id) {
 			for range 50 {
 				oneOf(o, o.changeRoll, o.cast, o.cast)()
 			}
@@ -269,12 +287,14 @@ func TestRandomMeetingsOfTwoBodies(t *testing.T) { // [Q2] [Q19] [Q20] [Q21]
 		for seed := range uint64(50) {
 			t.Run(fmt.Sprint(body, seed), func(t *testing.T) {
 				reached := playRandomMeeting(t, body, seed)
-				if meetings = append(meetings, reached); !slices.ContainsFunc(together, func(name string) bool { return !reached[name] }) {
+				meetings = append(meetings, reached)
+				if !slices.ContainsFunc(together, func(name string) bool { return !reached[name] }) {
 					complete++
 				}
 			})
 		}
-		if t.Logf("%d meetings of the %s reached all of %q", complete, body, together); complete < 5 {
+		t.Logf("%d meetings of the %s reached all of %q", complete, body, together)
+		if complete < 5 {
 			t.Error("want at least 5")
 		}
 	}

@@ -77,7 +77,8 @@ func TestChangeOfBaseWaitsForTheOpenVote(t *testing.T) { // [Q2]
 	w := newBodyOfSeven(t, 7)
 	w.mustDo(t, secretary, recuse("m7"))
 	w.openWithPlan(t, "v", planWithLateArrivals())
-	noChairman, withdraw := w.state.People[chair], meeting.WithdrawRecusal{Item: "alpha", Person: "m7"}
+	noChairman := w.state.People[chair]
+	withdraw := meeting.WithdrawRecusal{Item: "alpha", Person: "m7"}
 	noChairman.Chairman = false
 	for _, c := range []meeting.Command{
 		setMember("m8"), setMember(delegate), setStandIn("m4", "m5"), meeting.RemoveParticipant{Person: "m4"}, recuse("m4"), withdraw,
@@ -99,7 +100,8 @@ func TestChangeOfBaseWaitsForTheOpenVote(t *testing.T) { // [Q2]
 
 func TestRuleDecidesWhetherRecusedSeatsStayInTheBase(t *testing.T) { // [Q2]
 	for base, want := range map[int]poll.Verdict{7: poll.Failed, 5: poll.Passed} {
-		w, plan := newBodyOfSeven(t, 7), planWithLateArrivals()
+		w := newBodyOfSeven(t, 7)
+		plan := planWithLateArrivals()
 		plan.Poll.Rule.RecusedLeaveBase = base == 5
 		wantRefusal(t, w, "m6", recuse("m7"), meeting.NotAllowed)
 		wantRefusal(t, w, "m6", meeting.DeclareRecusal{Item: "alpha", Person: "m6", Reason: " "}, meeting.NeedsReason)
@@ -152,8 +154,11 @@ func TestSilenceIsConsentOnlyAfterTheDeadline(t *testing.T) { // [Q2]
 		want []meeting.PersonID
 	}{{true, time.Hour, []meeting.PersonID{"m4", "m5", member}}, {true, time.Minute, nil}, {false, time.Hour, nil}} {
 		t.Run(fmt.Sprint(c.rule, c.wait), func(t *testing.T) {
-			w, plan := newBodyOfSeven(t, 1), planWithLateArrivals()
-			plan.InAdvance, plan.Until, plan.Poll.Rule.SilenceIsConsent = true, w.now.Add(time.Hour), c.rule
+			w := newBodyOfSeven(t, 1)
+			plan := planWithLateArrivals()
+			plan.InAdvance = true
+			plan.Until = w.now.Add(time.Hour)
+			plan.Poll.Rule.SilenceIsConsent = c.rule
 			w.mustDo(t, secretary, recuse("m6"))
 			w.openWithPlan(t, "v", plan)
 			w.mustDo(t, secretary, meeting.RemoveParticipant{Person: "m7"})

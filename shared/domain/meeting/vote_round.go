@@ -114,7 +114,8 @@ func (c Content) hasDependentVote(v Voting) bool {
 
 // planAfter returns the plan of the round that follows v.
 func (c Content) planAfter(v Voting) VotePlan {
-	m, rounds := c.MatterOf(v), c.announcedRounds(v)
+	m := c.MatterOf(v)
+	rounds := c.announcedRounds(v)
 	remaining := func(v Voting) []poll.Option {
 		return slices.DeleteFunc(slices.Clone(v.Plan.Poll.Options), func(o poll.Option) bool { return o.IsAmong(m.Winners) })
 	}
@@ -139,7 +140,8 @@ func (c Content) planAfter(v Voting) VotePlan {
 // fitsRound reports whether p may replace the plan of v, a further round. The question can be reworded as long as no
 // result stands.
 func (c Content) fitsRound(v Voting, p VotePlan) bool {
-	old, m := v.Plan, c.MatterOf(v)
+	old := v.Plan
+	m := c.MatterOf(v)
 	isSameMatter := p.Kind == old.Kind && p.draft() == old.draft() && p.Poll.Method == old.Poll.Method &&
 		p.Poll.Rule.IsBinding() == old.Poll.Rule.IsBinding() && (v.EarlierRounds == 0 || p.Question == old.Question)
 	offersWinner := slices.ContainsFunc(p.Poll.Options, func(o poll.Option) bool { return o.IsAmong(m.Winners) })

@@ -26,10 +26,12 @@ func lacksBody(rule poll.Rule, room roster.State, body org.BodyID) bool {
 }
 
 func (v Voting) withRuleOfBody(room roster.State, body org.BodyID) Voting {
-	p, rules := &v.Plan.Poll, room.RulesFor(body)
+	p := &v.Plan.Poll
+	rules := room.RulesFor(body)
 	own := rules[roster.RuleID(p.Rule.Set)]
 	if p.Rule.Version == 0 {
-		if own = UsualRule(rules); own.ID != "" {
+		own = UsualRule(rules)
+		if own.ID != "" {
 			p.Rule.RecusedLeaveBase = own.RecusedLeaveBase
 		}
 		if body != "" && v.Plan.Kind != Procedural && p.Rule.Quorum == (poll.RequiredFraction{}) {

@@ -13,7 +13,9 @@ func TestVoteOpensUnderCurrentRule(t *testing.T) { // [T5]
 	general := roster.Rule{ID: "general", Version: 1, Name: "Quy chế", Source: "12/2026/QĐ-UBND", Base: roster.VoteBaseAllMembers, Need: roster.Fraction{Num: 1, Den: 2, More: true}}
 	amended, special := general, general
 	amended.Version = 2
-	special.ID, special.Date, special.Need = "special", "2026-10-01", roster.Fraction{Num: 2, Den: 3}
+	special.ID = "special"
+	special.Date = "2026-10-01"
+	special.Need = roster.Fraction{Num: 2, Den: 3}
 	builtin, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	present, _ := poll.BuiltinRule(poll.RuleSetMajorityOfPresent)
 	for name, c := range map[string]struct {

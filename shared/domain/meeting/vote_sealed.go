@@ -53,7 +53,12 @@ func (s State) applySealedStreamEvent(e Event) State {
 			v.CastTimes = v.CastTimes.With(b.Person, e.At)
 		})
 	case VoteCounted:
-		return s.withSealedVote(e.Item, b.Vote, func(v *SealedVote) { v.Counted, v.Result, v.Digest, v.Record = true, b.Result, b.Digest, b.Record })
+		return s.withSealedVote(e.Item, b.Vote, func(v *SealedVote) {
+			v.Counted = true
+			v.Result = b.Result
+			v.Digest = b.Digest
+			v.Record = b.Record
+		})
 	}
 	return s
 }

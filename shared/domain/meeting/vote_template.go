@@ -35,13 +35,18 @@ func VoteTemplates() []VotePlan {
 			Poll: poll.Poll{Method: method, Mode: mode, AllowChanges: mode != poll.Secret, Rule: r}}
 	}
 	thirds := rule(poll.RuleSetCommittee)
-	thirds.Set, thirds.Need, thirds.Tie = poll.RuleSetCustom, poll.RequiredFraction{Num: 2, Den: 3}, poll.TieUndecided
+	thirds.Set = poll.RuleSetCustom
+	thirds.Need = poll.RequiredFraction{Num: 2, Den: 3}
+	thirds.Tie = poll.TieUndecided
 	elects := rule(poll.RuleSetCommittee)
-	elects.Set, elects.Plurality, elects.Tie = poll.RuleSetCustom, true, poll.TieUndecided
+	elects.Set = poll.RuleSetCustom
+	elects.Plurality = true
+	elects.Tie = poll.TieUndecided
 	confidence := handled(TemplateVoteOfConfidence, Confidence, poll.Grade, poll.Secret, rule(poll.RuleSetConfidence))
 	confidence.Poll.Grades = poll.ConfidenceGrades()
 	opinion := approve(TemplateWrittenOpinions, poll.NamesShownAfterResult, poll.AnswerSetOpinion, rule(poll.RuleSetCommittee))
-	opinion.InAdvance, opinion.WaitForOffline = true, false // the deadline ends it even if voters are offline
+	opinion.InAdvance = true
+	opinion.WaitForOffline = false // the deadline ends it even if voters are offline
 	straw := approve(TemplateStrawPoll, poll.NamesShownAfterResult, poll.AnswerSetLaw, rule(poll.RuleSetStrawPoll))
 	straw.Electors = Everybody
 	straw.Kind, opinion.Kind = Procedural, Procedural

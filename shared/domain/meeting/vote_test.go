@@ -66,7 +66,8 @@ func TestOpenVoteFromQuestionToResult(t *testing.T) {
 	if v := w.voteByID(liveResultsVoteID); v.State != meeting.Tallied || v.Result.Verdict != "" {
 		t.Fatalf("%s, and the room knows %+v", v.State, v.Result)
 	}
-	if r := w.state.Sealed["alpha"].Votes[liveResultsVoteID].Result; r.Verdict != poll.Failed || r.Reason != poll.TooFewVotes || r.NotVoted != 1 {
+	r := w.state.Sealed["alpha"].Votes[liveResultsVoteID].Result
+	if r.Verdict != poll.Failed || r.Reason != poll.TooFewVotes || r.NotVoted != 1 {
 		t.Errorf("%+v", r)
 	}
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID})
@@ -155,7 +156,8 @@ func TestSecretVote(t *testing.T) {
 	if w.voteByID(secretVoteID).Key != "a2V5" {
 		t.Error("no key")
 	}
-	if _, err := w.do(chair, meeting.CastVote{Item: "alpha", Vote: secretVoteID, Ballot: ballotFor(0)}); refusalCode(err) != meeting.Invalid {
+	_, err := w.do(chair, meeting.CastVote{Item: "alpha", Vote: secretVoteID, Ballot: ballotFor(0)})
+	if refusalCode(err) != meeting.Invalid {
 		t.Errorf("a ballot with a name in a secret vote: %v", err)
 	}
 	w.mustDo(t, chair, meeting.TakeBallot{Item: "alpha", Vote: secretVoteID})
@@ -182,7 +184,8 @@ func TestSecretVote(t *testing.T) {
 		t.Errorf("%+v", v)
 	}
 	w.mustDo(t, chair, meeting.RepeatVote{Item: "alpha", Vote: secretVoteID, NewID: "openly", Openly: true})
-	if again := w.voteByID("openly"); again.Plan.Poll.Mode != poll.NamesShownLive || again.RepeatOf != secretVoteID || again.State != meeting.Prepared {
+	again := w.voteByID("openly")
+	if again.Plan.Poll.Mode != poll.NamesShownLive || again.RepeatOf != secretVoteID || again.State != meeting.Prepared {
 		t.Errorf("%+v", again)
 	}
 }
@@ -225,7 +228,8 @@ func TestVoteDeadline(t *testing.T) {
 		t.Error("closed early")
 	}
 	w.now = end.Add(-time.Second)
-	if _, err := w.do(chair, meeting.CastVote{Item: "alpha", Vote: hiddenVoteID, Ballot: ballotFor(0)}); refusalCode(err) != meeting.BadState {
+	_, err := w.do(chair, meeting.CastVote{Item: "alpha", Vote: hiddenVoteID, Ballot: ballotFor(0)})
+	if refusalCode(err) != meeting.BadState {
 		t.Errorf("a ballot at the end of the time: %v", err)
 	}
 	w.doAsServer(t, meeting.EndVote{Item: "alpha", Vote: hiddenVoteID, CutOff: []meeting.PersonID{viceChair}})
@@ -243,7 +247,8 @@ func TestVoteHeldOpenForOfflineVoters(t *testing.T) {
 	w.now = w.now.Add(time.Hour)
 	end := meeting.EndVote{Item: "alpha", Vote: "held", CutOff: []meeting.PersonID{viceChair, member}}
 	w.doAsServer(t, end)
-	if v := w.voteByID("held"); v.State != meeting.AcceptingBallots || !slices.Equal(v.OfflineVoters, []meeting.PersonID{member, viceChair}) {
+	v := w.voteByID("held")
+	if v.State != meeting.AcceptingBallots || !slices.Equal(v.OfflineVoters, []meeting.PersonID{member, viceChair}) {
 		t.Fatalf("%+v", v)
 	}
 	if again := w.doAsServer(t, end); len(again) > 0 {
@@ -429,7 +434,8 @@ func TestVoteRecordIsFrozenAtTally(t *testing.T) {
 		t.Fatalf("%+v", r)
 	}
 	renamed := was
-	renamed.Name, renamed.Position = "Tên Mới", "Chức vụ mới"
+	renamed.Name = "Tên Mới"
+	renamed.Position = "Chức vụ mới"
 	w.mustDo(t, secretary, meeting.SetParticipant{Participant: renamed})
 	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: member})
 	w.mustDo(t, chair, meeting.PassChair{To: viceChair})

@@ -152,7 +152,8 @@ func (s State) exceededLimit() string {
 // Apply returns the state after one event. It never fails: an invalid event changes nothing.
 func Apply(s State, e Event) State {
 	if b, ok := e.Body.(MeetingSeen); ok {
-		if s.lastSeenAt = cmp.Or(b.Through, e.At); s.firstSeenAt.IsZero() {
+		s.lastSeenAt = cmp.Or(b.Through, e.At)
+		if s.firstSeenAt.IsZero() {
 			s.firstSeenAt = s.lastSeenAt
 		}
 		return s
@@ -199,7 +200,8 @@ func Encode(e Event) ([]byte, error) {
 	if err := json.Unmarshal(inner, &out); err != nil {
 		return nil, fmt.Errorf("%s: %w", e.Body.Kind(), err)
 	}
-	out.Item, out.Document = e.Layer.Item, e.Layer.Document
+	out.Item = e.Layer.Item
+	out.Document = e.Layer.Document
 	return json.Marshal(out)
 }
 
@@ -264,7 +266,8 @@ func (s State) Snapshot() ([]byte, error) {
 		out.Layers = append(out.Layers, savedLayer{id.Item, id.Document, s.layers[id]})
 	}
 	out.Positions, out.Bookmarks = s.savedPositions()
-	out.FirstSeen, out.Seen = s.firstSeenAt, s.lastSeenAt
+	out.FirstSeen = s.firstSeenAt
+	out.Seen = s.lastSeenAt
 	return json.Marshal(out)
 }
 
@@ -278,6 +281,7 @@ func Restore(snapshot []byte) (State, error) {
 	for _, k := range in.Layers {
 		s.layers[meeting.LayerID{Item: k.Item, Document: k.Document}] = k.Layer
 	}
-	s.firstSeenAt, s.lastSeenAt = in.FirstSeen, in.Seen
+	s.firstSeenAt = in.FirstSeen
+	s.lastSeenAt = in.Seen
 	return s.restorePositions(in.Positions, in.Bookmarks), nil
 }

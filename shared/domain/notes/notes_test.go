@@ -144,7 +144,8 @@ func TestInvalidCommandsAreRefused(t *testing.T) {
 	if _, err := notes.Decide(s, addStrokeCommand("i", "d", "s"), sheet, testTime); refusalCode(err) != meeting.Invalid {
 		t.Errorf("a page that is not there: %v", err)
 	}
-	if e, err := notes.Decide(mustApply(t, s, addStrokeCommand("i", "d", "s")), addStrokeCommand("i", "d", "s"), ink.PageBounds{}, testTime); e != nil || err != nil {
+	e, err := notes.Decide(mustApply(t, s, addStrokeCommand("i", "d", "s")), addStrokeCommand("i", "d", "s"), ink.PageBounds{}, testTime)
+	if e != nil || err != nil {
 		t.Errorf("sent again: %v, %v", e, err)
 	}
 	for n := range notes.MaxDocuments {

@@ -194,7 +194,8 @@ func (s State) withoutBookmark(id meeting.LayerID, key pageKey) State {
 	pages := maps.Clone(s.bookmarks[id])
 	delete(pages, key)
 	s.bookmarks = cloneMap(s.bookmarks)
-	if s.bookmarks[id] = pages; len(pages) == 0 {
+	s.bookmarks[id] = pages
+	if len(pages) == 0 {
 		delete(s.bookmarks, id)
 	}
 	return s
@@ -237,7 +238,8 @@ func (s State) savedPositions() (positions, bookmarks []savedPosition) {
 
 // restorePositions loads the saved positions and bookmarks that are within the limits.
 func (s State) restorePositions(positions, bookmarks []savedPosition) State {
-	s.readingPositionByLayer, s.bookmarks = make(map[meeting.LayerID]Position, len(positions)), map[meeting.LayerID]map[pageKey]Position{}
+	s.readingPositionByLayer = make(map[meeting.LayerID]Position, len(positions))
+	s.bookmarks = map[meeting.LayerID]map[pageKey]Position{}
 	for _, k := range positions[:min(len(positions), MaxReadingPositions)] {
 		if isValidPageNumber(k.Page) {
 			s.readingPositionByLayer[k.layerID()] = Position{k.Version, k.Page, k.At, k.OtherVersions}

@@ -30,15 +30,19 @@ func TestReadingPositionsAndBookmarksMatchModel(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		s := mustApply(t, notes.State{}, addStrokeCommand("i1", "d", "stroke"))
 		wired := s
-		last, marks := map[string]int{}, map[string]bool{}
+		last := map[string]int{}
+		marks := map[string]bool{}
 		for n := range rapid.IntRange(1, 60).Draw(rt, "commands") {
-			item, page := rapid.SampledFrom([]string{"i1", "i2"}).Draw(rt, "item"), rapid.IntRange(1, 4).Draw(rt, "page")
+			item := rapid.SampledFrom([]string{"i1", "i2"}).Draw(rt, "item")
+			page := rapid.IntRange(1, 4).Draw(rt, "page")
 			var c meeting.Command
 			if rapid.Bool().Draw(rt, "keep") {
-				c, last[item] = savePosition(item, page), page
+				c = savePosition(item, page)
+				last[item] = page
 			} else {
 				bounds := rapid.Bool().Draw(rt, "on")
-				c, marks[fmt.Sprint(item, page)] = bookmarkCommand(item, page, bounds), bounds
+				c = bookmarkCommand(item, page, bounds)
+				marks[fmt.Sprint(item, page)] = bounds
 			}
 			e, err := notes.Decide(s, c, ink.PageBounds{}, testTime.Add(time.Duration(n)*time.Second))
 			if err != nil {
@@ -58,7 +62,8 @@ func TestReadingPositionsAndBookmarksMatchModel(t *testing.T) {
 			if err != nil || !reflect.DeepEqual(back, *e) {
 				rt.Fatalf("%+v became %+v, %v", *e, back, err)
 			}
-			s, wired = notes.Apply(s, *e), notes.Apply(wired, back)
+			s = notes.Apply(s, *e)
+			wired = notes.Apply(wired, back)
 		}
 		kept, err := s.Snapshot()
 		if err != nil {
@@ -114,7 +119,8 @@ func TestBookmarksArePerVersion(t *testing.T) {
 	if e, err := notes.Decide(s, of(3, false), ink.PageBounds{}, testTime); e != nil || err != nil {
 		t.Errorf("a mark that is not there goes by %+v, %v", e, err)
 	}
-	if s = mustApply(t, s, of(2, false)); s.IsBookmarked(sheet, 2, 4) || !s.IsBookmarked(sheet, 1, 4) {
+	s = mustApply(t, s, of(2, false))
+	if s.IsBookmarked(sheet, 2, 4) || !s.IsBookmarked(sheet, 1, 4) {
 		t.Errorf("left are %+v", s.Bookmarks(sheet))
 	}
 }

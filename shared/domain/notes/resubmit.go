@@ -13,14 +13,17 @@ func (s State) CommandsToRestoreLostNotes(earlier State) (out []meeting.Command)
 		for _, page := range was.PagesWithStrokes() {
 			for _, stroke := range was.StrokesOnPage(page) {
 				if _, there := now.Stroke(stroke.ID); !there {
-					stroke.Author, stroke.At = "", 0
+					stroke.Author = ""
+					stroke.At = 0
 					out = append(out, meeting.AddStroke{Item: id.Item, Document: id.Document, Stroke: stroke})
 				}
 			}
 		}
 	}
 	for _, item := range earlier.itemsWithSpeakingNotes() {
-		if was, now := earlier.speakingNotes[item], s.speakingNotes[item]; was.Text != now.Text && !was.At.Before(now.At) {
+		was := earlier.speakingNotes[item]
+		now := s.speakingNotes[item]
+		if was.Text != now.Text && !was.At.Before(now.At) {
 			out = append(out, meeting.SetSpeakingNote{Item: item, Text: was.Text})
 		}
 	}

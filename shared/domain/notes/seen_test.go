@@ -42,7 +42,8 @@ func TestMarkMeetingSeen(t *testing.T) {
 	}
 	later := testTime.Add(time.Millisecond)
 	for _, at := range []time.Time{testTime.Add(-time.Hour), later, later.Add(time.Hour)} {
-		if _, told = look(s, testTime, at); told {
+		_, told = look(s, testTime, at)
+		if told {
 			t.Errorf("at %v: a view without a change is an event", at)
 		}
 		if after, _ := look(s, later, at); !after.LastSeenAt().Equal(later) {

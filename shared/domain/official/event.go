@@ -221,24 +221,38 @@ func (d Document) changeStates(from, to State) {
 func (v Version) apply(e Event, action Action) Version {
 	switch e := e.(type) {
 	case VersionSubmitted:
-		v.State, v.Submitted, v.Returned = Submitted, action, Action{}
-		v.File, v.TextDigest, v.Issuing, v.Source, v.Anchors, v.Signers = e.File, e.TextDigest, e.Issuing, e.Source, e.Anchors, e.Signers
+		v.State = Submitted
+		v.Submitted = action
+		v.Returned = Action{}
+		v.File = e.File
+		v.TextDigest = e.TextDigest
+		v.Issuing = e.Issuing
+		v.Source = e.Source
+		v.Anchors = e.Anchors
+		v.Signers = e.Signers
 	case CommentsRequested:
 		v.CommentsUntil = e.Until
 	case Commented:
 		v.Commenters = append(slices.Clip(v.Commenters), action.By)
 	case VersionReturned:
-		v.State, v.Returned, v.CommentsUntil = Draft, action, time.Time{}
+		v.State = Draft
+		v.Returned = action
+		v.CommentsUntil = time.Time{}
 	case VersionApproved:
-		v.State, v.Approved = Approved, action
+		v.State = Approved
+		v.Approved = action
 	case VersionSigned:
 		v.Revisions = append(slices.Clip(v.Revisions), Revision{e.File, e.Signatures, action})
 	case VersionScanned:
 		v.Scan = e.File
 	case VersionNumbered:
-		v.Number, v.Scan = e.Number, File{}
+		v.Number = e.Number
+		v.Scan = File{}
 	case VersionIssued:
-		v.State, v.Issued, v.Mail, v.Readers = Issued, action, e.Mail, e.Readers
+		v.State = Issued
+		v.Issued = action
+		v.Mail = e.Mail
+		v.Readers = e.Readers
 	}
 	return v
 }

@@ -51,18 +51,22 @@ type Office struct {
 // Units and bodies that have a proposed ID or name already, or a short form of the name, are reused, and keep their parent and members.
 func (o Office) Propose(s org.State) org.Change {
 	var c org.Change
-	noun, area := o.Level.Noun(), o.Level.Noun()+" "+o.Place
+	noun := o.Level.Noun()
+	area := o.Level.Noun() + " " + o.Place
 	addUnit := func(id, parent org.UnitID, name string, superior []string, lines ...string) org.UnitID {
 		u := s.Units[id]
 		for _, known := range append([]string{name}, o.shortNames(id)...) {
-			if found := s.UnitsNamed(known); u.ID == "" && len(found) == 1 && (known == name || slices.Contains([]org.UnitID{"", parent}, s.Units[found[0]].Parent)) {
+			found := s.UnitsNamed(known)
+			if u.ID == "" && len(found) == 1 && (known == name || slices.Contains([]org.UnitID{"", parent}, s.Units[found[0]].Parent)) {
 				u = s.Units[found[0]]
 			}
 		}
 		if u.ID == "" {
 			u = org.Unit{ID: id, Parent: parent}
 		}
-		u.Name, u.Dissolved, u.Letterhead = name, false, org.Letterhead{Superior: superior, Name: lines, Place: o.Place}
+		u.Name = name
+		u.Dissolved = false
+		u.Letterhead = org.Letterhead{Superior: superior, Name: lines, Place: o.Place}
 		c.Units = append(c.Units, u)
 		return u.ID
 	}
@@ -107,7 +111,10 @@ func proposeBody(s org.State, id org.BodyID, name string, unit org.UnitID, chair
 			b = other
 		}
 	}
-	b.ID, b.Name, b.Unit, b.Dissolved = cmp.Or(b.ID, id), name, unit, false
+	b.ID = cmp.Or(b.ID, id)
+	b.Name = name
+	b.Unit = unit
+	b.Dissolved = false
 	if chairman != "" && len(b.Members) == 0 {
 		b.Members = []org.Membership{{Person: chairman, Role: org.Chairman}}
 	}
@@ -115,10 +122,12 @@ func proposeBody(s org.State, id org.BodyID, name string, unit org.UnitID, chair
 }
 
 func (o Office) committeeDefaults(b org.Body, office, council org.UnitID) map[org.DocumentKind]org.Issuing {
-	head, chairman := org.CapacityLine{Title: "Chánh Văn phòng"}, org.CapacityLine{Title: "Chủ tịch"}
+	head := org.CapacityLine{Title: "Chánh Văn phòng"}
+	chairman := org.CapacityLine{Title: "Chủ tịch"}
 	byOrder := []org.CapacityLine{{Authority: org.ByOrder, Title: "Chủ tịch"}, head}
 	forCommittee := []org.CapacityLine{{Authority: org.OnBehalfOf, Title: "Ủy ban nhân dân"}, chairman}
-	members, invited := org.Recipient{Body: b.ID}, org.Recipient{Participants: true}
+	members := org.Recipient{Body: b.ID}
+	invited := org.Recipient{Participants: true}
 	return defaults(map[Kind]org.Issuing{
 		Minutes:        issuing(b.Unit, "BB-UBND", "", nil, members, invited),
 		Notice:         issuing(b.Unit, "TB-UBND", o.HeadOfOffice, byOrder, members, invited, org.Recipient{Unit: office}),
@@ -139,7 +148,8 @@ func (o Office) committeeDefaults(b org.Body, office, council org.UnitID) map[or
 func (o Office) councilDefaults(b org.Body, office, committee org.UnitID) map[org.DocumentKind]org.Issuing {
 	chairman := org.CapacityLine{Title: "Chủ tịch"}
 	forStanding := []org.CapacityLine{{Authority: org.OnBehalfOf, Title: "Thường trực HĐND"}, chairman}
-	members, invited := org.Recipient{Body: b.ID}, org.Recipient{Participants: true}
+	members := org.Recipient{Body: b.ID}
+	invited := org.Recipient{Participants: true}
 	return defaults(map[Kind]org.Issuing{
 		Minutes:        issuing(b.Unit, "BB-HĐND", "", nil, members, invited),
 		Notice:         issuing(b.Unit, "TB-HĐND", o.CouncilChairman, forStanding, members, invited, org.Recipient{Unit: office}),

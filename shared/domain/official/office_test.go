@@ -60,7 +60,8 @@ func TestProposalReusesExistingUnitsAndBodies(t *testing.T) {
 	}
 	o := Office{Commune, "Tân Minh", "a", "b", "c"}
 	s = confirm(t, confirm(t, s, o), o)
-	if b := s.Bodies["b"]; len(s.Units) != 3 || len(s.Bodies) != 2 || !s.Units["u"].IsIssuer() || b.Unit != "u" || b.Members[0] != members[0] {
+	b := s.Bodies["b"]
+	if len(s.Units) != 3 || len(s.Bodies) != 2 || !s.Units["u"].IsIssuer() || b.Unit != "u" || b.Members[0] != members[0] {
 		t.Errorf("got %+v", s)
 	}
 }
@@ -87,7 +88,8 @@ func TestChairmanReceivesWhatIsAddressedToTheirBodysUnit(t *testing.T) { // [O9]
 func TestProposalReusesBothOfficesOfACity(t *testing.T) {
 	for _, name := range []string{"Văn phòng Đoàn ĐBQH và HĐND", "Văn phòng Đoàn đại biểu Quốc hội và Hội đồng nhân dân thành phố", "Văn phòng HĐND"} {
 		s := org.State{Units: map[org.UnitID]org.Unit{"u": {ID: "u", Name: "UBND thành phố"}, "v": {ID: "v", Parent: "u", Name: "Văn phòng"}, "w": {ID: "w", Name: name}}}
-		if s = confirm(t, s, Office{Level: City, Place: "Hải Lam"}); len(s.Units) != 4 || !s.Units["v"].IsIssuer() || !s.Units["w"].IsIssuer() {
+		s = confirm(t, s, Office{Level: City, Place: "Hải Lam"})
+		if len(s.Units) != 4 || !s.Units["v"].IsIssuer() || !s.Units["w"].IsIssuer() {
 			t.Errorf("%s: got %+v", name, s.Units)
 		}
 	}

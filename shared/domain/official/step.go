@@ -60,8 +60,11 @@ func (d Document) ReadableBy(w Viewer) Document {
 	for _, v := range d.Versions {
 		if !w.MayRead(v) {
 			v = Version{Version: v.Version, State: v.State}
-		} else if v.Commenters, v.Readers = nil, nil; v.WasIssued() {
-			v.Readers = []roster.PersonID{w.Person}
+		} else {
+			v.Commenters, v.Readers = nil, nil
+			if v.WasIssued() {
+				v.Readers = []roster.PersonID{w.Person}
+			}
 		}
 		out.Versions = append(out.Versions, v)
 	}

@@ -105,8 +105,11 @@ func (s State) normalize(c Change) (out Change, err error) {
 		}
 	}
 	for _, b := range c.Bodies {
-		old, given := s.Bodies[b.ID], b.Version
-		b.Version, b.Rules, b.Members = old.Version, sortedSet(b.Rules), append([]Membership(nil), b.Members...)
+		old := s.Bodies[b.ID]
+		given := b.Version
+		b.Version = old.Version
+		b.Rules = sortedSet(b.Rules)
+		b.Members = append([]Membership(nil), b.Members...)
 		if b.Name, err = cleanLine("body.name", b.Name, 1); err != nil {
 			return out, err
 		}

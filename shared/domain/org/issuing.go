@@ -97,7 +97,8 @@ func (s State) IssuingBody(body BodyID) Body {
 // IssuerName returns the name of the unit that issues a document of a body's meeting, for use in a sentence. For the body's
 // own unit, or an unknown one, that is the body's name, because a unit's name is usually abbreviated. It may be "".
 func (s State) IssuerName(body BodyID, issuer UnitID) string {
-	unit, b := s.Units[issuer], s.IssuingBody(body)
+	unit := s.Units[issuer]
+	b := s.IssuingBody(body)
 	if unit.ID == "" || unit.ID == b.Unit {
 		return b.Name
 	}
@@ -149,7 +150,9 @@ func (b Body) headsItsUnit() bool { return b.IsCouncil || b.IssuesForOtherMeetin
 // their positions have ended, or they were the body's Chairman and are now neither that nor a Vice Chairman, or
 // they have lost the title under which they sign.
 func (s State) HasLeftOffice(i Issuing, body BodyID, day Date) bool {
-	signer, wasChairman, leads := i.Signer, false, false
+	signer := i.Signer
+	wasChairman := false
+	leads := false
 	for _, m := range s.IssuingBody(body).Members {
 		if m.Person == signer {
 			wasChairman = wasChairman || m.Role == Chairman && m.EndedBefore(day)
@@ -218,7 +221,8 @@ func (i Issuing) Normalize() (Issuing, error) {
 	if len(i.Recipients) > MaxRecipients {
 		return i, &Refusal{"too_many", "issuing.recipients"}
 	}
-	i.Capacity, i.Recipients = append([]CapacityLine(nil), i.Capacity...), append([]Recipient(nil), i.Recipients...)
+	i.Capacity = append([]CapacityLine(nil), i.Capacity...)
+	i.Recipients = append([]Recipient(nil), i.Recipients...)
 	for n, line := range i.Capacity {
 		_, known := authorityPrefixes[line.Authority]
 		isOwnTitle := line.Authority == OwnOffice || line.Authority == Acting
@@ -301,7 +305,8 @@ func (l Letterhead) normalize() (out Letterhead, err error) {
 	if len(l.Name) == 0 || max(len(l.Name), len(l.Superior)) > MaxLetterheadLines {
 		return out, &Refusal{"invalid", "unit.letterhead"}
 	}
-	out.Superior, out.Name = append(out.Superior, l.Superior...), append(out.Name, l.Name...)
+	out.Superior = append(out.Superior, l.Superior...)
+	out.Name = append(out.Name, l.Name...)
 	for _, lines := range [][]string{out.Superior, out.Name} {
 		for n := range lines {
 			if lines[n], err = cleanLine("unit.letterhead", strings.ToUpper(lines[n]), 1); err != nil {

@@ -34,7 +34,8 @@ func TestDefaultIssuing(t *testing.T) {
 }
 
 func TestNormalizeIssuing(t *testing.T) {
-	own, byOrder := CapacityLine{Title: "Chánh Văn phòng"}, CapacityLine{ByOrder, "Chủ tịch"}
+	own := CapacityLine{Title: "Chánh Văn phòng"}
+	byOrder := CapacityLine{ByOrder, "Chủ tịch"}
 	signed := func(lines ...CapacityLine) Issuing { return Issuing{Signer: "a", Capacity: lines} }
 	for want, values := range map[string][]Issuing{
 		"<nil>":                   {{}, signed(own), signed(byOrder, CapacityLine{AsDeputy, "Chánh Văn phòng"}, own), signed(CapacityLine{Acting, "Chủ tịch"})},

@@ -60,7 +60,8 @@ func (s State) PathText(unit UnitID) string {
 // UnitLabels returns a text for FindUnit for each unit that is not dissolved, in the order of the tree: its name, or its
 // path if another unit has that name.
 func (s State) UnitLabels() (out []string) {
-	units, count := filter(s.Descendants(""), func(id UnitID) bool { return !s.Units[id].Dissolved }), map[string]int{}
+	units := filter(s.Descendants(""), func(id UnitID) bool { return !s.Units[id].Dissolved })
+	count := map[string]int{}
 	for _, id := range units {
 		count[UnitKey(s.Units[id].Name)]++
 	}

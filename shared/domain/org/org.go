@@ -210,9 +210,11 @@ func (s State) IsWithin(unit, root UnitID) bool {
 // Descendants returns a unit and all units below it. Each unit is followed by its own descendants, and siblings are
 // sorted by name. For the empty ID, it returns all units.
 func (s State) Descendants(unit UnitID) (out []UnitID) {
-	children, sortKeys := map[UnitID][]UnitID{}, map[UnitID]string{}
+	children := map[UnitID][]UnitID{}
+	sortKeys := map[UnitID]string{}
 	for id, u := range s.Units {
-		children[u.Parent], sortKeys[id] = append(children[u.Parent], id), text.SortKey(u.Name)+string(id)
+		children[u.Parent] = append(children[u.Parent], id)
+		sortKeys[id] = text.SortKey(u.Name) + string(id)
 	}
 	var visit func(UnitID)
 	visit = func(id UnitID) {

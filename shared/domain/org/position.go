@@ -164,8 +164,10 @@ func withoutLocality(words []string) []string {
 // unit may also be a path, and is added if the tree lacks it. Positions that the title still lists are kept, and the
 // others end. The error is that of ResolveUnit.
 func (s State) Appoint(person PersonID, title, unitLabel string, today Date) (Change, error) {
-	now, held := s.PostOn(person, today), s.PositionsOn(person, today)
-	unit, added := now.Unit, []Unit(nil)
+	now := s.PostOn(person, today)
+	held := s.PositionsOn(person, today)
+	unit := now.Unit
+	added := []Unit(nil)
 	if UnitKey(unitLabel) != UnitKey(unit.Name) {
 		var err error
 		if unit, added, err = s.ResolveUnit(s.splitLabel(unitLabel)); err != nil {
@@ -187,15 +189,19 @@ func (s State) Appoint(person PersonID, title, unitLabel string, today Date) (Ch
 // withoutKept takes the positions that stay out of a joined title. It returns the rest, and the positions that end.
 func (s State) withoutKept(next Position, held []Position, shownUnit UnitID) (Position, []Position) {
 	var ended []Position
-	asked, rest := next, ", "+next.Title+", "
+	asked := next
+	rest := ", " + next.Title + ", "
 	for _, p := range held {
-		part, moves := ", "+s.fullTitle(p)+", ", p.Unit == shownUnit && p.Unit != asked.Unit
+		part := ", " + s.fullTitle(p) + ", "
+		moves := p.Unit == shownUnit && p.Unit != asked.Unit
 		switch {
 		case p.Title == "" && p.Unit != shownUnit:
 		case moves || !strings.Contains(rest, part):
-			rest, ended = strings.Replace(rest, part, ", "+p.Title+", ", 1), append(ended, p)
+			rest = strings.Replace(rest, part, ", "+p.Title+", ", 1)
+			ended = append(ended, p)
 		default:
-			if rest = strings.Replace(rest, part, ", ", 1); p.Unit == asked.Unit {
+			rest = strings.Replace(rest, part, ", ", 1)
+			if p.Unit == asked.Unit {
 				next.Unit = ""
 			}
 		}
@@ -225,7 +231,8 @@ func (s State) succeed(ended []Position, next Position, today Date) Change {
 	if len(ended) == 1 {
 		old := ended[0]
 		if (old.Unit == "" || old.Unit == next.Unit) && (old.Title == "" || NameKey(old.Title) == NameKey(next.Title)) && old.From != today {
-			next.Period, next.Main = old.Period, old.Main
+			next.Period = old.Period
+			next.Main = old.Main
 			return Change{RemovedPositions: ended, Positions: []Position{next}}
 		}
 		next.Until = old.Until
@@ -237,8 +244,10 @@ func (s State) succeed(ended []Position, next Position, today Date) Change {
 		return c
 	}
 	for _, p := range s.PositionsOf(next.Person) {
-		if next.From = today; p.Until == today.AddDays(-1) && p.Unit == next.Unit && p.Title == next.Title {
-			next.From, c.RemovedPositions = p.From, append(c.RemovedPositions, p)
+		next.From = today
+		if p.Until == today.AddDays(-1) && p.Unit == next.Unit && p.Title == next.Title {
+			next.From = p.From
+			c.RemovedPositions = append(c.RemovedPositions, p)
 			break
 		}
 	}

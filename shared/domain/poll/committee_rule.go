@@ -29,9 +29,12 @@ func SittingQuorumRule(customRules []roster.Rule) Rule {
 // AdaptToMethod returns a copy of the rule that fits a voting method. For ChooseOne and ChooseMany, the options with
 // the most votes win and ties are not broken. For Approve and Grade, the fields Plurality and Seats are not used.
 func (r Rule) AdaptToMethod(method Method, seats int) Rule {
-	r.Plurality, r.Seats = false, 0
+	r.Plurality = false
+	r.Seats = 0
 	if method == ChooseOne || method == ChooseMany {
-		r.Plurality, r.Seats, r.Tie = true, seats, TieUndecided
+		r.Plurality = true
+		r.Seats = seats
+		r.Tie = TieUndecided
 	}
 	return r
 }

@@ -123,7 +123,8 @@ func (p Poll) Equal(q Poll) bool {
 
 // Normalize validates the poll and normalizes its texts. It returns the name of the first invalid field, or "".
 func (p Poll) Normalize() (out Poll, invalidField string) {
-	p.Options, p.Grades = slices.Clone(p.Options), slices.Clone(p.Grades)
+	p.Options = slices.Clone(p.Options)
+	p.Grades = slices.Clone(p.Grades)
 	minCount, limit := 1, MaxOptions
 	//exhaustive:enforce
 	switch p.Method {

@@ -26,7 +26,8 @@ func genPoll(t *rapid.T, modes ...poll.Mode) poll.Poll {
 	}
 	p.Rule = poll.Rule{Set: poll.RuleSetCustom, Plurality: rapid.Bool().Draw(t, "most")}
 	if rapid.Bool().Draw(t, "need") {
-		p.Rule.Need, p.Rule.Base = share("need"), rapid.SampledFrom([]poll.MajorityBase{poll.OfMembers, poll.OfPresent, poll.OfBallotsCast}).Draw(t, "base")
+		p.Rule.Need = share("need")
+		p.Rule.Base = rapid.SampledFrom([]poll.MajorityBase{poll.OfMembers, poll.OfPresent, poll.OfBallotsCast}).Draw(t, "base")
 	}
 	if rapid.Bool().Draw(t, "quorum") {
 		p.Rule.Quorum = share("quorum")
@@ -106,7 +107,8 @@ var disclosureModes = []poll.Mode{poll.NamesShownLive, poll.NamesShownAfterResul
 
 func TestEveryBallotCountsOnce(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		p, roll := genPoll(rt, disclosureModes...), genVoterRoll(rt)
+		p := genPoll(rt, disclosureModes...)
+		roll := genVoterRoll(rt)
 		votes := genVotes(rt, p, roll)
 		r := poll.Tally(p, roll, votes)
 		legal := slices.Clone(votes.Secret)
@@ -122,7 +124,8 @@ func TestEveryBallotCountsOnce(t *testing.T) {
 			rt.Fatalf("%d cast, %d silent, %d absent of %d", r.Cast, r.NotVoted, r.Absent, r.Voters)
 		}
 		for i, o := range r.Options {
-			want, grades := 0, make([]int, len(p.Grades))
+			want := 0
+			grades := make([]int, len(p.Grades))
 			for _, b := range legal {
 				if p.Method == poll.Grade {
 					grades[b.Marks[i]]++
@@ -139,7 +142,8 @@ func TestEveryBallotCountsOnce(t *testing.T) {
 
 func TestTallyIgnoresBallotOrder(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		p, roll := genPoll(rt, poll.Secret), genVoterRoll(rt)
+		p := genPoll(rt, poll.Secret)
+		roll := genVoterRoll(rt)
 		votes := genVotes(rt, p, roll)
 		want := fmt.Sprintf("%+v", poll.Tally(p, roll, votes))
 		votes.Secret = slices.Clone(votes.Secret)
@@ -152,7 +156,8 @@ func TestTallyIgnoresBallotOrder(t *testing.T) {
 
 func TestChangingOneBallotAffectsOnlyItsMarks(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		p, roll := genPoll(rt, poll.NamesShownLive, poll.NamesShownAfterResult), genVoterRoll(rt)
+		p := genPoll(rt, poll.NamesShownLive, poll.NamesShownAfterResult)
+		roll := genVoterRoll(rt)
 		votes := genVotes(rt, p, roll)
 		if roll.CountVotersPresent() == 0 {
 			return
@@ -191,7 +196,8 @@ func boolToInt(b bool) int {
 // stays fixed. The only exception is the Chairman's tie-break, which the law prescribes.
 func TestTallyIsMonotonic(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		p, roll := approvalPoll(rt, poll.RuleSetCouncil, poll.NamesShownLive), genVoterRoll(rt)
+		p := approvalPoll(rt, poll.RuleSetCouncil, poll.NamesShownLive)
+		roll := genVoterRoll(rt)
 		votes := genVotes(rt, p, roll)
 		if roll.CountVotersPresent() == 0 || poll.Tally(p, roll, votes).Verdict != poll.Passed {
 			return
@@ -205,7 +211,8 @@ func TestTallyIsMonotonic(t *testing.T) {
 
 func TestResultSurvivesJSON(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		p, roll := genPoll(rt, disclosureModes...), genVoterRoll(rt)
+		p := genPoll(rt, disclosureModes...)
+		roll := genVoterRoll(rt)
 		r := poll.Tally(p, roll, genVotes(rt, p, roll))
 		data, err := json.Marshal(r)
 		if err != nil {
@@ -271,12 +278,19 @@ func TestInvalidPollsAreRefused(t *testing.T) {
 		"odd side": func(p *poll.Poll) { p.Options[0].Side = "up" },
 		"nameless": func(p *poll.Poll) { p.Options[0] = poll.Option{Side: poll.For} },
 		"501 options": func(p *poll.Poll) {
-			p.Method, p.Options = poll.ChooseOne, slices.Repeat([]poll.Option{{Label: "x"}}, 501)
+			p.Method = poll.ChooseOne
+			p.Options = slices.Repeat([]poll.Option{{Label: "x"}}, 501)
 		},
-		"grades":       func(p *poll.Poll) { p.Grades = poll.ConfidenceGrades() },
-		"most":         func(p *poll.Poll) { p.MaxChoices = 1 },
-		"remark":       func(p *poll.Poll) { p.Mode, p.AllowRemarks = poll.Secret, true },
-		"changes":      func(p *poll.Poll) { p.Mode, p.AllowChanges = poll.Secret, true },
+		"grades": func(p *poll.Poll) { p.Grades = poll.ConfidenceGrades() },
+		"most":   func(p *poll.Poll) { p.MaxChoices = 1 },
+		"remark": func(p *poll.Poll) {
+			p.Mode = poll.Secret
+			p.AllowRemarks = true
+		},
+		"changes": func(p *poll.Poll) {
+			p.Mode = poll.Secret
+			p.AllowChanges = true
+		},
 		"asked remark": func(p *poll.Poll) { p.Mode = poll.Secret; p.Options[0].Remark = true },
 		"no rule":      func(p *poll.Poll) { p.Rule = poll.Rule{} },
 		"no base":      func(p *poll.Poll) { p.Rule.Base = "" },

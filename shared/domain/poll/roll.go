@@ -60,10 +60,12 @@ func (r VoterRoll) WithHolder(seat, who PersonID) VoterRoll {
 	}
 	standIns := map[PersonID]PersonID{}
 	maps.Copy(standIns, r.StandIns)
-	if standIns[seat] = who; who == "" || who == seat {
+	standIns[seat] = who
+	if who == "" || who == seat {
 		delete(standIns, seat)
 	}
-	if r.StandIns = nil; len(standIns) > 0 {
+	r.StandIns = nil
+	if len(standIns) > 0 {
 		r.StandIns = standIns
 	}
 	return r

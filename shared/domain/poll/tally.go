@@ -274,7 +274,9 @@ func Tally(p Poll, roll VoterRoll, votes Votes) Result {
 	r.NotVoted = max(0, r.Voters-r.Cast-r.Absent)
 	r.computeThresholds(roll)
 	if f := votes.Manual; f != nil { // spoilt papers count in the base of ballots cast
-		r.Cast, r.InvalidBallots, r.IssuedBallots = r.Cast-f.Invalid, f.Invalid, f.Issued
+		r.Cast = r.Cast - f.Invalid
+		r.InvalidBallots = f.Invalid
+		r.IssuedBallots = f.Issued
 	}
 	r.decide(p, roll, votes)
 	if roll.InWriting {
@@ -293,7 +295,8 @@ func (r *Result) requireQuorumOfAnswers(p Poll, roll VoterRoll, votes Votes) {
 	if answers >= r.Quorum || r.Rule.Base == OfMembers || r.Reason == TooManyBallots {
 		return
 	}
-	r.Present, r.NeedsConfirmation = answers, false
+	r.Present = answers
+	r.NeedsConfirmation = false
 	for i, o := range r.Options {
 		r.Options[i] = OptionResult{Count: o.Count, Grades: o.Grades}
 	}
@@ -392,7 +395,10 @@ func (r *Result) decide(p Poll, roll VoterRoll, votes Votes) {
 	}
 }
 
-func (r *Result) setVerdict(v Verdict, reason VerdictReason) { r.Verdict, r.Reason = v, reason }
+func (r *Result) setVerdict(v Verdict, reason VerdictReason) {
+	r.Verdict = v
+	r.Reason = reason
+}
 
 // applyGradeThresholds sets each graded option's Mark to the most severe threshold it reached.
 func (r *Result) applyGradeThresholds(p Poll) {
@@ -437,7 +443,8 @@ func (r *Result) decideApproval(p Poll, roll VoterRoll, votes Votes) {
 func (r *Result) breakTieByChairman(p Poll, roll VoterRoll, votes Votes) {
 	b, voted := votes.Named[roll.Chairman]
 	if f := votes.Manual; f != nil && f.Chairman >= 0 {
-		b, voted = Ballot{Marks: []int{f.Chairman}}, true
+		b = Ballot{Marks: []int{f.Chairman}}
+		voted = true
 	}
 	voted = voted && roll.MayVote(roll.Chairman) && p.areMarksValid(b.Marks)
 	switch {
@@ -506,7 +513,8 @@ func (p Poll) WhyCannotPass(roll VoterRoll) Phrase {
 	if quorum := r.Quorum.MinimumCountOutOf(len(roll.Members)); roll.CountMembersPresent() < quorum {
 		return phrase("vote.result.no_quorum", roll.CountMembersPresent(), len(roll.Members), quorum)
 	}
-	if needed := r.Need.MinimumCountOutOf(roll.total(OfMembers, 0)); r.IsBinding() && r.Base == OfMembers && roll.CountVotersPresent() < needed {
+	needed := r.Need.MinimumCountOutOf(roll.total(OfMembers, 0))
+	if r.IsBinding() && r.Base == OfMembers && roll.CountVotersPresent() < needed {
 		return phrase("vote.lacks_voters", roll.CountVotersPresent(), needed)
 	}
 	return Phrase{}

@@ -158,7 +158,8 @@ func TestSecretTieAsksForAnOpenVote(t *testing.T) {
 
 // Checks each required majority with vote counts at, just below and just above its threshold.
 func TestShareThresholds(t *testing.T) {
-	half, thirds := poll.RequiredFraction{Num: 1, Den: 2, More: true}, poll.RequiredFraction{Num: 2, Den: 3}
+	half := poll.RequiredFraction{Num: 1, Den: 2, More: true}
+	thirds := poll.RequiredFraction{Num: 2, Den: 3}
 	for _, c := range []struct {
 		share  poll.RequiredFraction
 		of     int
@@ -357,15 +358,18 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 	graded := clean(poll.Poll{Method: poll.Grade, Mode: poll.Secret, Options: people, Grades: poll.ConfidenceGrades(), Rule: builtinRule(t, poll.RuleSetConfidence)})
 	one := clean(poll.Poll{Method: poll.ChooseOne, Mode: poll.NamesShownLive, Options: people, Rule: own})
 	some := clean(poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, Options: people, MaxChoices: 2, Rule: own})
-	paper, hands := approvalPoll(t, poll.RuleSetCommittee, poll.Secret), approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownAfterResult)
+	paper := approvalPoll(t, poll.RuleSetCommittee, poll.Secret)
+	hands := approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownAfterResult)
 	grades := func(cast int, rows ...[]int) poll.ManualTally {
 		return poll.ManualTally{Grades: rows, Cast: cast, Chairman: -1}
 	}
 	counts := func(cast int, n ...int) poll.ManualTally {
 		return poll.ManualTally{Counts: n, Cast: cast, Chairman: -1}
 	}
-	both, told := grades(9, []int{9, 0, 0}, []int{0, 0, 9}), grades(9, []int{9, 0, 0}, []int{0, 0, 9})
-	both.Counts, told.Chairman = []int{9, 9}, 0
+	both := grades(9, []int{9, 0, 0}, []int{0, 0, 9})
+	told := grades(9, []int{9, 0, 0}, []int{0, 0, 9})
+	both.Counts = []int{9, 9}
+	told.Chairman = 0
 	mixed := counts(9, 9, 9)
 	mixed.Grades = [][]int{{9}}
 	for name, c := range map[string]struct {

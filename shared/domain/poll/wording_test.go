@@ -28,7 +28,8 @@ func wantPhrase(t *testing.T, p poll.Phrase, want string) {
 func TestApprovalWording(t *testing.T) {
 	const share = "share.more_half[base.members]"
 	const half = "[tie.half[7 19 unit.members within.agree]]"
-	majority, plurality := poll.Rule{Base: poll.OfMembers, Need: moreThanHalf}, poll.Rule{Plurality: true}
+	majority := poll.Rule{Base: poll.OfMembers, Need: moreThanHalf}
+	plurality := poll.Rule{Plurality: true}
 	p := poll.Poll{Method: poll.Approve, Options: poll.StandardAnswers(poll.AnswerSetOpinion, false)}
 	for _, c := range []struct {
 		rule    poll.Rule

@@ -36,7 +36,8 @@ const (
 func MapBetweenVersions(oldPages, newPages []Page) Map {
 	oldPages, newPages = withoutTextOfEqualScans(oldPages, newPages), withoutTextOfEqualScans(newPages, oldPages)
 	hasScannedText := slices.ContainsFunc(slices.Concat(oldPages, newPages), func(p Page) bool { return p.IsScan && len(p.Lines) > 0 })
-	a, b := newDocument(oldPages, hasScannedText), newDocument(newPages, hasScannedText)
+	a := newDocument(oldPages, hasScannedText)
+	b := newDocument(newPages, hasScannedText)
 	to := matchLines(a, b)
 	dropWeakMatches(a, b, to)
 	out := Map{Pages: make([]int, len(oldPages)), Areas: []Area{}, Sizes: sizesOf(oldPages), TargetSizes: sizesOf(newPages)}
@@ -90,7 +91,8 @@ func newDocument(pages []Page, foldKeys bool) document {
 		if len(p.Lines) == 0 { // treat the whole page as one line, identified by its image hash
 			l := line{Line: Line{"\x00" + p.ImageHash, ink.Box{MaxX: p.Width, MaxY: p.Height}}, page: n}
 			if p.ImageHash != "" {
-				l.matchKey, l.letterCount = l.Text, minLettersInMatchedRun
+				l.matchKey = l.Text
+				l.letterCount = minLettersInMatchedRun
 			}
 			r.lines = append(r.lines, l)
 		}
@@ -108,7 +110,8 @@ func newDocument(pages []Page, foldKeys bool) document {
 	titles := r.headersAndFooters()
 	for i := range r.lines {
 		if l := &r.lines[i]; titles[i] {
-			l.matchKey, l.indexAmongBodyLines = "", -1
+			l.matchKey = ""
+			l.indexAmongBodyLines = -1
 		} else {
 			l.indexAmongBodyLines = len(r.bodyLineIndexes)
 			r.bodyLineIndexes = append(r.bodyLineIndexes, i)
@@ -124,7 +127,8 @@ func (r document) headersAndFooters() map[int]bool {
 		row int // from the top or, if negative, from the bottom
 		key string
 	}
-	at, out := map[place][]int{}, map[int]bool{}
+	at := map[place][]int{}
+	out := map[int]bool{}
 	for page, rows := range r.rowsByPage {
 		for i, row := range rows {
 			if i >= headerFooterRowCount {
@@ -181,8 +185,11 @@ func maskNumbers(s string) (key string, letters int) {
 		if was := figure; !unicode.IsDigit(r) {
 			figure = false
 			out.WriteRune(r)
-		} else if figure = true; !was {
-			out.WriteByte('0')
+		} else {
+			figure = true
+			if !was {
+				out.WriteByte('0')
+			}
 		}
 	}
 	return out.String(), letters
@@ -190,13 +197,15 @@ func maskNumbers(s string) (key string, letters int) {
 
 // matchLines returns, for each line of oldDoc, the index of the matching line in newDoc, or -1.
 func matchLines(oldDoc, newDoc document) []int {
-	to, taken := make([]int, len(oldDoc.lines)), make([]bool, len(newDoc.lines))
+	to := make([]int, len(oldDoc.lines))
+	taken := make([]bool, len(newDoc.lines))
 	for i := range to {
 		to[i] = -1
 	}
 	pair := func(i, j int) {
 		if i >= 0 && j >= 0 && i < len(to) && j < len(taken) && to[i] < 0 && !taken[j] && sameTextAndSize(oldDoc.lines[i], newDoc.lines[j]) {
-			to[i], taken[j] = j, true
+			to[i] = j
+			taken[j] = true
 		}
 	}
 	matchByUniqueKey(len(oldDoc.pages), len(newDoc.pages), oldDoc.pageText, newDoc.pageText, func(p, q int) {
@@ -224,7 +233,8 @@ func matchLines(oldDoc, newDoc document) []int {
 // bodyLineAt returns the index of the body line (not a header or footer) that is offset lines after
 // indexAmongBodyLines, or -1.
 func (r document) bodyLineAt(bodyIndex, offset int) int {
-	if bodyIndex += offset; bodyIndex < 0 || bodyIndex >= len(r.bodyLineIndexes) {
+	bodyIndex += offset
+	if bodyIndex < 0 || bodyIndex >= len(r.bodyLineIndexes) {
 		return -1
 	}
 	return r.bodyLineIndexes[bodyIndex]
@@ -315,7 +325,8 @@ func dropWeakMatches(oldDoc, newDoc document, matches []int) {
 // pageWithMostMatchedText returns the 1-based page of newDoc that contains more than half of the letters of the given
 // old page, or 0.
 func pageWithMostMatchedText(oldDoc, newDoc document, matches []int, page int) int {
-	all, went := 0, map[int]int{}
+	all := 0
+	went := map[int]int{}
 	for i := oldDoc.firstLineByPage[page]; i < oldDoc.firstLineByPage[page+1]; i++ {
 		n := oldDoc.lines[i].letterCount + 1
 		all += n
@@ -350,7 +361,8 @@ func groupRows(lines []line, firstLine int) []row {
 		if n := len(out); n > 0 {
 			last := &out[n-1]
 			if shared := min(last.bottom, box.MaxY) - box.MinY; shared > 0.3*min(last.bottom-last.top, box.MaxY-box.MinY) {
-				last.lines, last.bottom = append(last.lines, firstLine+i), max(last.bottom, box.MaxY)
+				last.lines = append(last.lines, firstLine+i)
+				last.bottom = max(last.bottom, box.MaxY)
 				lines[i].rowIndex = n - 1
 				continue
 			}
@@ -413,7 +425,8 @@ func rowMovedIntact(oldDoc, newDoc document, matches []int, r row) (shift displa
 		}
 		l := newDoc.lines[matches[i]]
 		if went := displacementOf(oldDoc.lines[i], l); n == 0 {
-			shift, targetRow = went, l.rowIndex
+			shift = went
+			targetRow = l.rowIndex
 		} else if !went.approxEqual(shift) || l.rowIndex != targetRow {
 			return shift, 0, false
 		}
@@ -435,8 +448,10 @@ func regionsOfMatchedLines(oldDoc, newDoc document, matches []int, r row) (out [
 // areaOfConsecutiveRows returns the area that covers consecutive rows of a page. The area extends halfway to the row
 // above and the row below. Where there is no such row, it extends to the edge of the page.
 func areaOfConsecutiveRows(oldDoc, newDoc document, page int, rowRange [2]int, shift displacement, targetRow int) Area {
-	old, now := oldDoc.rowsByPage[page], newDoc.rowsByPage[shift.page]
-	first, last := old[rowRange[0]], old[rowRange[1]-1]
+	old := oldDoc.rowsByPage[page]
+	now := newDoc.rowsByPage[shift.page]
+	first := old[rowRange[0]]
+	last := old[rowRange[1]-1]
 	top := first.top - min(gapAbove(old, rowRange[0]), gapAbove(now, targetRow))
 	bottom := last.bottom + min(gapBelow(old, rowRange[1]-1, oldDoc.pages[page]), gapBelow(now, targetRow+rowRange[1]-rowRange[0]-1, newDoc.pages[shift.page]))
 	return newArea(page, ink.Box{MinX: -ink.AllowedPointsBeyondPageEdge, MinY: top, MaxX: oldDoc.pages[page].Width + ink.AllowedPointsBeyondPageEdge, MaxY: bottom}, shift)

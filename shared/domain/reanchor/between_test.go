@@ -90,7 +90,8 @@ func randomlyEdit(t *rapid.T, lines []string) []string {
 func TestHighlightNeverMovesToOtherText(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		lines := rapid.SliceOfN(rapid.Custom(genLine), 1, 150).Draw(t, "lines")
-		old, now := paginate(lines), paginate(randomlyEdit(t, lines))
+		old := paginate(lines)
+		now := paginate(randomlyEdit(t, lines))
 		m := reanchor.MapBetweenVersions(old, now)
 		for p, page := range old {
 			for _, l := range page.Lines {
@@ -121,7 +122,8 @@ func TestUniqueLinesAreAlwaysMatched(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		lines := uniqueLines(rapid.IntRange(1, 120).Draw(t, "lines"))
 		at := rapid.IntRange(0, len(lines)).Draw(t, "at")
-		old, now := paginate(lines), paginate(slices.Insert(slices.Clone(lines), at, rapid.SliceOfN(rapid.Custom(genLine), 0, 70).Draw(t, "new")...))
+		old := paginate(lines)
+		now := paginate(slices.Insert(slices.Clone(lines), at, rapid.SliceOfN(rapid.Custom(genLine), 0, 70).Draw(t, "new")...))
 		m := reanchor.MapBetweenVersions(old, now)
 		for p, page := range old {
 			for _, l := range page.Lines[1:] {
@@ -213,10 +215,12 @@ func TestSharedHeaderAndShortLineDoNotMatchPages(t *testing.T) {
 		moved[i] = fmt.Sprintf("Phần %d", i)
 	}
 	moved[7] = lines[linesPerPage]
-	lines[linesPerPage], lines[linesPerPage+1] = "Nơi nhận như trên", "Câu này có trong bản cũ mà thôi"
+	lines[linesPerPage] = "Nơi nhận như trên"
+	lines[linesPerPage+1] = "Câu này có trong bản cũ mà thôi"
 	old := paginate(lines)
 	later := slices.Clone(lines)
-	later[linesPerPage], later[linesPerPage+1] = "Câu này chỉ có trong bản mới", "Và câu này cũng vậy, không đâu khác"
+	later[linesPerPage] = "Câu này chỉ có trong bản mới"
+	later[linesPerPage+1] = "Và câu này cũng vậy, không đâu khác"
 	m := reanchor.MapBetweenVersions(old, paginate(append(moved, later...)))
 	if fmt.Sprint(m.Pages) != "[2 3 4]" {
 		t.Errorf("pages %v", m.Pages)
@@ -267,7 +271,8 @@ func TestRowsDifferingOnlyInNumbersAreMatchedCorrectly(t *testing.T) {
 // A note is written in the gap between two lines. If the new version has text in that gap, the note is not moved to the
 // new version.
 func TestNoteInFilledGapIsNotMapped(t *testing.T) {
-	old, now := paginate(uniqueLines(9)), paginate(uniqueLines(9))
+	old := paginate(uniqueLines(9))
+	now := paginate(uniqueLines(9))
 	old[0].Lines = slices.Delete(old[0].Lines, 4, 6)
 	note := penStroke(t, 1, ink.Point{X: 80, Y: 150}, ink.Point{X: 110, Y: 168})
 	if _, ok := reanchor.MapBetweenVersions(old, old).MapStroke(note, 2); !ok {
@@ -301,17 +306,21 @@ func TestScannedPagesMatchByImageHash(t *testing.T) {
 func TestIdentityMap(t *testing.T) {
 	s := penStroke(t, 2, ink.Point{X: -30, Y: 100}, ink.Point{X: 600, Y: 850})
 	got, ok := reanchor.IdentityMap(paginate(uniqueLines(2*linesPerPage))).MapStroke(s, 3)
-	if s.Version = 3; !ok || got != s {
+	s.Version = 3
+	if !ok || got != s {
 		t.Errorf("%+v, %v", got, ok)
 	}
 }
 
 // A scan's lines are shifted, slightly scaled, and have some wrong accents.
 func TestHighlightFollowsTextToAScan(t *testing.T) {
-	typed, scanned := paginate(uniqueLines(10)), paginate(uniqueLines(10))
-	scanned[0].IsScan, scanned[0].ImageHash = true, "scan"
+	typed := paginate(uniqueLines(10))
+	scanned := paginate(uniqueLines(10))
+	scanned[0].IsScan = true
+	scanned[0].ImageHash = "scan"
 	for i := range scanned[0].Lines {
-		l, jitter := &scanned[0].Lines[i], float64(i%2)
+		l := &scanned[0].Lines[i]
+		jitter := float64(i % 2)
 		l.Text = strings.ReplaceAll(l.Text, "phố", "phô")
 		l.Box = ink.Box{MinX: l.Box.MinX + 9 + jitter, MinY: l.Box.MinY + 30 + jitter, MaxX: l.Box.MaxX + 13, MaxY: l.Box.MaxY + 32}
 	}

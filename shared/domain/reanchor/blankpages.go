@@ -44,21 +44,27 @@ func (p *placer) placeBlankPages(marks []mark, from ink.Paper) {
 	}
 	for i, k := range marks {
 		key := sheetKey{page, k.sheet(from)}
-		p.placed[k.ID], p.sheets[key] = moved[i], sheetUse{k.Version, p.sheets[key].isAdded || k.Tool == ink.BlankPage}
+		p.placed[k.ID] = moved[i]
+		p.sheets[key] = sheetUse{k.Version, p.sheets[key].isAdded || k.Tool == ink.BlankPage}
 	}
 }
 
 // moveToSheet moves a mark to the same blank page of another paper. Handwriting shrinks if that paper is smaller.
 func (p *placer) moveToSheet(k mark, page int, from, to ink.Paper) (ink.Stroke, bool) {
-	n, scale := k.sheet(from), min(1, to.Width/from.Width, to.Height/from.Height)
-	dx, dy, ok := 0.0, float64(n)*(to.Height-scale*from.Height), true
+	n := k.sheet(from)
+	scale := min(1, to.Width/from.Width, to.Height/from.Height)
+	dx := 0.0
+	dy := float64(n) * (to.Height - scale*from.Height)
+	ok := true
 	switch {
 	case from == to:
 	case k.Tool == ink.BlankPage:
 		var err error
 		to.HasMargin = false
 		k.Ink, err = to.Sheet(n).Pack()
-		scale, dy, ok = 1, 0, err == nil
+		scale = 1
+		dy = 0
+		ok = err == nil
 	case k.Tool == ink.Note: // its text needs a box of the same size
 		dx, dy, ok = offsetInside(k.box, (scale-1)*k.box.MinX, (scale-1)*k.box.MinY+dy, to.Sheet(n))
 		scale = 1

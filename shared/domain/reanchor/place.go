@@ -42,7 +42,8 @@ func Place(strokes []ink.Stroke, version int, maps map[int]Map) map[string]ink.S
 			end++
 		}
 		if start == 0 || old[start-1].Version != old[start].Version {
-			p.m, p.remarks = maps[old[start].Version], map[int][]placedRemark{}
+			p.m = maps[old[start].Version]
+			p.remarks = map[int][]placedRemark{}
 		}
 		p.placePage(old[start:end])
 	}
@@ -130,7 +131,8 @@ func (p *placer) placeOnText(k mark, from ink.Paper) {
 // placeHandwriting groups the marks at the right of the text into remarks, and moves each as a whole.
 func (p *placer) placeHandwriting(marks []mark, paper ink.Paper) {
 	for len(marks) > 0 {
-		box, n := marks[0].box, 1
+		box := marks[0].box
+		n := 1
 		for ; n < len(marks) && marks[n].box.MinY <= box.MaxY+remarkGap; n++ {
 			box = box.Union(marks[n].box)
 		}
@@ -160,9 +162,11 @@ func (p *placer) placeNote(note mark, paper ink.Paper) {
 		moved, hasMoved := p.placed[highlight.ID]
 		switch top := moved.Bounds().MinY; {
 		case highlight.Version == note.Version:
-			a, ok = Area{TargetPage: moved.Page, OffsetY: top - highlight.Bounds().MinY}, hasMoved
+			a = Area{TargetPage: moved.Page, OffsetY: top - highlight.Bounds().MinY}
+			ok = hasMoved
 		case hasMoved && a.TargetPage != moved.Page: // the highlight's position in the note's version is unknown
-			a, ok = Area{TargetPage: moved.Page, OffsetY: top - ink.NotePadding - note.box.MinY}, true
+			a = Area{TargetPage: moved.Page, OffsetY: top - ink.NotePadding - note.box.MinY}
+			ok = true
 		}
 	}
 	if ok {
@@ -173,7 +177,8 @@ func (p *placer) placeNote(note mark, paper ink.Paper) {
 // moveRemark moves marks, whose bounds are box, with an area. It keeps them on the paper and off other remarks.
 func (p *placer) moveRemark(marks []mark, box ink.Box, a Area, from ink.Paper) {
 	to, isKnown := paperOf(p.m.TargetSizes, a.TargetPage)
-	if to.HasMargin = box.MaxX > from.Width+1; to.HasMargin {
+	to.HasMargin = box.MaxX > from.Width+1
+	if to.HasMargin {
 		a.OffsetX = to.Width - from.Width
 	}
 	sheet := to.Sheet(0)
@@ -191,7 +196,9 @@ func (p *placer) moveRemark(marks []mark, box ink.Box, a Area, from ink.Paper) {
 		})
 	}
 	if i := covered(dy); i >= 0 {
-		switch below, above := others[i].box.MaxY+2-box.MinY, others[i].box.MinY-2-box.MaxY; {
+		below := others[i].box.MaxY + 2 - box.MinY
+		above := others[i].box.MinY - 2 - box.MaxY
+		switch {
 		case below-dy <= maxNudge && box.MaxY+below <= sheet.MaxY && covered(below) < 0:
 			dy = below
 		case dy-above <= maxNudge && box.MinY+above >= sheet.MinY && covered(above) < 0:
@@ -214,13 +221,15 @@ func shifted(b ink.Box, dx, dy float64) ink.Box {
 
 // offsetInside returns the offset nearest to (dx, dy) that puts b inside sheet.
 func offsetInside(b ink.Box, dx, dy float64, sheet ink.Box) (x, y float64, fits bool) {
-	x, y = max(min(dx, sheet.MaxX-b.MaxX), sheet.MinX-b.MinX), max(min(dy, sheet.MaxY-b.MaxY), sheet.MinY-b.MinY)
+	x = max(min(dx, sheet.MaxX-b.MaxX), sheet.MinX-b.MinX)
+	y = max(min(dy, sheet.MaxY-b.MaxY), sheet.MinY-b.MinY)
 	return x, y, sheet.Grow(tolerancePoints).Contains(b.MaxX+x, b.MaxY+y)
 }
 
 // transform scales and then moves a stroke, onto a page of the new version.
 func (p *placer) transform(s ink.Stroke, page int, scale, dx, dy float64) (ink.Stroke, bool) {
-	if s.Page, s.Version = page, p.version; scale == 1 && dx == 0 && dy == 0 {
+	s.Page, s.Version = page, p.version
+	if scale == 1 && dx == 0 && dy == 0 {
 		return s, true
 	}
 	points, err := ink.Unpack(s.Ink)
@@ -228,7 +237,8 @@ func (p *placer) transform(s ink.Stroke, page int, scale, dx, dy float64) (ink.S
 		return s, false
 	}
 	for i, at := range points {
-		points[i].X, points[i].Y = at.X*scale+dx, at.Y*scale+dy
+		points[i].X = at.X*scale + dx
+		points[i].Y = at.Y*scale + dy
 	}
 	s.Ink, err = ink.Pack(points, ink.HasPressure(s.Ink))
 	return s, err == nil

@@ -85,13 +85,15 @@ func (m Map) MapStroke(s ink.Stroke, version int) (moved ink.Stroke, ok bool) {
 	if err != nil || len(points) == 0 {
 		return s, false
 	}
-	page, still := 0, true
+	page := 0
+	still := true
 	place := func(box ink.Box, points []ink.Point) bool {
 		a, found := m.areaContaining(s.Page, box)
 		if !found || page != 0 && a.TargetPage != page {
 			return false
 		}
-		page, still = a.TargetPage, still && a.OffsetX == 0 && a.OffsetY == 0
+		page = a.TargetPage
+		still = still && a.OffsetX == 0 && a.OffsetY == 0
 		for i := range points {
 			points[i].X += a.OffsetX
 			points[i].Y += a.OffsetY
@@ -128,10 +130,12 @@ func boundingBox(points []ink.Point) ink.Box {
 
 // areaContaining returns the area that contains the box, allowing for MaxPointsOutsideArea.
 func (m Map) areaContaining(page int, b ink.Box) (Area, bool) {
-	x, y := min(MaxPointsOutsideArea, (b.MaxX-b.MinX)/2), min(MaxPointsOutsideArea, (b.MaxY-b.MinY)/2)
+	x := min(MaxPointsOutsideArea, (b.MaxX-b.MinX)/2)
+	y := min(MaxPointsOutsideArea, (b.MaxY-b.MinY)/2)
 	b = ink.Box{MinX: b.MinX + x, MinY: b.MinY + y, MaxX: b.MaxX - x, MaxY: b.MaxY - y}
 	if paper, ok := paperOf(m.Sizes, page); ok { // the margin belongs to the rows beside it
-		b.MinX, b.MaxX = min(b.MinX, paper.Width), min(b.MaxX, paper.Width)
+		b.MinX = min(b.MinX, paper.Width)
+		b.MaxX = min(b.MaxX, paper.Width)
 	}
 	first, _ := slices.BinarySearchFunc(m.Areas, page, func(a Area, page int) int { return cmp.Compare(a.Page, page) })
 	for _, a := range m.Areas[first:] {
@@ -149,7 +153,8 @@ func (m Map) areaContaining(page int, b ink.Box) (Area, bool) {
 func IdentityMap(pages []Page) Map {
 	out := Map{Pages: make([]int, len(pages)), Areas: make([]Area, len(pages)), Sizes: sizesOf(pages), TargetSizes: sizesOf(pages)}
 	for i, p := range pages {
-		out.Pages[i], out.Areas[i] = i+1, Area{Page: i + 1, Box: [4]float64{-ink.AllowedPointsBeyondPageEdge, -ink.AllowedPointsBeyondPageEdge, p.Width + ink.AllowedPointsBeyondPageEdge, p.Height + ink.AllowedPointsBeyondPageEdge}, TargetPage: i + 1}
+		out.Pages[i] = i + 1
+		out.Areas[i] = Area{Page: i + 1, Box: [4]float64{-ink.AllowedPointsBeyondPageEdge, -ink.AllowedPointsBeyondPageEdge, p.Width + ink.AllowedPointsBeyondPageEdge, p.Height + ink.AllowedPointsBeyondPageEdge}, TargetPage: i + 1}
 	}
 	return out
 }

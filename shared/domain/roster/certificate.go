@@ -68,7 +68,8 @@ func (s State) MayBind(by PersonID, c Certificate) bool {
 
 func decideSetCertificate(s State, a Actor, c Certificate) ([]Event, error) {
 	old, exists := s.Certificates[c.Fingerprint]
-	isAdmin, sameHolder := s.ScopeOf(a).Everything, old.Person == c.Person && old.Unit == c.Unit
+	isAdmin := s.ScopeOf(a).Everything
+	sameHolder := old.Person == c.Person && old.Unit == c.Unit
 	subject, ok := text.CleanLine(cmp.Or(old.Subject, c.Subject), 0, org.MaxText)
 	switch {
 	case !a.IsOwner && !s.MayBind(a.Person, c):
@@ -89,7 +90,9 @@ func decideSetCertificate(s State, a Actor, c Certificate) ([]Event, error) {
 	case !exists && s.hasNoSpaceFor(c, isAdmin):
 		return nil, &Refusal{"too_many", "certificates"}
 	}
-	c.Subject, c.By, c.Day = subject, a.Person, a.Today
+	c.Subject = subject
+	c.By = a.Person
+	c.Day = a.Today
 	return []Event{CertificateSet(c)}, nil
 }
 
@@ -115,7 +118,8 @@ func (s State) countCertificatesLike(c Certificate) (n int) {
 // separates, and accents only if one name has none. It may suggest or warn, but never decide.
 func SubjectResembles(subject, name string) bool {
 	isPartOf := func(name, other string) bool {
-		key, parts := PersonKey(name), strings.FieldsFunc(other, func(r rune) bool { return strings.ContainsRune(".,;:-–_/(<", r) })
+		key := PersonKey(name)
+		parts := strings.FieldsFunc(other, func(r rune) bool { return strings.ContainsRune(".,;:-–_/(<", r) })
 		return key != "" && slices.ContainsFunc(append(parts, other), func(part string) bool {
 			return PersonKey(part) == key || PersonKey(part) == text.FoldedForm(key) || text.FoldedForm(part) == key
 		})

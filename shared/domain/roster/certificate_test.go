@@ -9,7 +9,8 @@ import (
 
 func TestCertificateHasOneConfirmedHolder(t *testing.T) { // [U13]
 	s := applyAs(t, office(t), "admin", setUnit(org.Unit{ID: "health", Name: "Y tế", Letterhead: org.Letterhead{Name: []string{"Y tế"}, Place: "A"}}))
-	key, seal := FingerprintOf([]byte("key")), FingerprintOf([]byte("seal"))
+	key := FingerprintOf([]byte("key"))
+	seal := FingerprintOf([]byte("seal"))
 	for i, step := range []struct {
 		by   PersonID
 		c    SetCertificate

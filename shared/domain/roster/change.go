@@ -202,7 +202,8 @@ func (p Person) Normalize() (Person, error) {
 	if p.Order < 0 || p.Order > MaxOrder {
 		return p, &Refusal{"invalid", "person.order"}
 	}
-	switch p.Kind = cmp.Or(p.Kind, KindPerson); p.Kind {
+	p.Kind = cmp.Or(p.Kind, KindPerson)
+	switch p.Kind {
 	case KindPerson, KindProjector:
 		p.Until = ""
 	case KindOutsider:
@@ -253,7 +254,8 @@ func Apply(s State, e Event) State {
 	case PersonSet:
 		people := make(map[PersonID]Person, len(s.People)+1)
 		maps.Copy(people, s.People)
-		s.People, people[e.Person.ID] = people, e.Person
+		s.People = people
+		people[e.Person.ID] = e.Person
 		s.People[e.Person.ID] = s.PersonOn(e.Person.ID, s.Day)
 		if s.RemovedPersonIDs[e.Person.ID] { // a returning person
 			s.RemovedPersonIDs = maps.Clone(s.RemovedPersonIDs)

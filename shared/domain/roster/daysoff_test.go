@@ -16,7 +16,8 @@ func newSchedule(off, worked []string) workday.HolidaySchedule {
 func TestSetDaysOffPerYear(t *testing.T) {
 	first := SetDaysOff{2028, newSchedule([]string{"2028-01-26", "2028-01-25", "2028-01-26"}, []string{"2028-02-05"})}
 	s := mustApply(t, stateWithAdmin(), first)
-	if got := s.DaysOff[2028]; !slices.Equal(got.DatesOff, []string{"2028-01-25", "2028-01-26"}) || got.OfficialNotice != first.Notice.OfficialNotice {
+	got := s.DaysOff[2028]
+	if !slices.Equal(got.DatesOff, []string{"2028-01-25", "2028-01-26"}) || got.OfficialNotice != first.Notice.OfficialNotice {
 		t.Errorf("%+v", got)
 	}
 	if s.DaysOff.Is(time.Date(2028, 1, 25, 9, 0, 0, 0, workday.VietnamTimeZone)) {

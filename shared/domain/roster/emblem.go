@@ -43,6 +43,7 @@ func isSmallPNG(data []byte) bool {
 	if !ok || len(size) < 8 {
 		return false
 	}
-	width, height := binary.BigEndian.Uint32(size), binary.BigEndian.Uint32(size[4:])
+	width := binary.BigEndian.Uint32(size)
+	height := binary.BigEndian.Uint32(size[4:])
 	return min(width, height) > 0 && max(width, height) <= MaxEmblemSide
 }

@@ -121,13 +121,15 @@ func decideRemoveGroup(s State, c RemoveGroup) []Event {
 func (s State) withGroup(g Group) State {
 	groups := make(map[GroupID]Group, len(s.Groups)+1)
 	maps.Copy(groups, s.Groups)
-	groups[g.ID], s.Groups = g, groups
+	s.Groups = groups
+	groups[g.ID] = g
 	return s
 }
 
 func (s State) withoutGroup(id GroupID) State {
 	s.Groups = maps.Clone(s.Groups)
-	if delete(s.Groups, id); len(s.Groups) == 0 {
+	delete(s.Groups, id)
+	if len(s.Groups) == 0 {
 		s.Groups = nil // as after Restore
 	}
 	return s

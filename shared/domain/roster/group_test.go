@@ -59,7 +59,8 @@ func TestInvalidGroupsAreRefused(t *testing.T) {
 }
 
 func TestNumberOfGroupsIsLimited(t *testing.T) {
-	s, g := stateWithClerk(), committee()
+	s := stateWithClerk()
+	g := committee()
 	for i := range roster.MaxGroups {
 		g.ID = roster.GroupID(fmt.Sprint(i))
 		s, _ = decideAndApply(t, s, roster.SetGroup{Group: g})

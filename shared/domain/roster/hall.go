@@ -88,10 +88,12 @@ func decideSetHall(s State, c SetHall) ([]Event, error) {
 func (s State) withHall(e HallSet) State {
 	halls := map[HallID]Hall{}
 	maps.Copy(halls, s.Halls)
-	if halls[e.ID] = Hall(e); e.Name == "" {
+	halls[e.ID] = Hall(e)
+	if e.Name == "" {
 		delete(halls, e.ID)
 	}
-	if s.Halls = halls; len(halls) == 0 {
+	s.Halls = halls
+	if len(halls) == 0 {
 		s.Halls = nil // as after Restore
 	}
 	return s

@@ -50,7 +50,8 @@ func decideAndApply(t rapid.TB, s roster.State, c roster.Command) (roster.State,
 func TestSetList(t *testing.T) {
 	s := stateWithClerk()
 	s, n := decideAndApply(t, s, roster.SetList{List: roster.ListOfMeetingKinds, Entries: []string{" Phòng   họp số 1 ", "", "Hội trường Thống Nhất", "Phòng họp số 1"}})
-	if want := []string{"Phòng họp số 1", "Hội trường Thống Nhất"}; n != 1 || !slices.Equal(s.AutocompleteLists[roster.ListOfMeetingKinds], want) {
+	want := []string{"Phòng họp số 1", "Hội trường Thống Nhất"}
+	if n != 1 || !slices.Equal(s.AutocompleteLists[roster.ListOfMeetingKinds], want) {
 		t.Fatalf("%d events, %q", n, s.AutocompleteLists)
 	}
 	if _, n := decideAndApply(t, s, roster.SetList{List: roster.ListOfMeetingKinds, Entries: s.AutocompleteLists[roster.ListOfMeetingKinds]}); n != 0 {

@@ -33,7 +33,8 @@ func NewMatcher(structure org.State, people []Person) *Matcher {
 		shown := org.Post{Title: p.Position, Unit: org.Unit{Name: p.Unit}}
 		for _, x := range structure.PositionsOf(p.ID) {
 			unit := structure.Units[x.Unit]
-			if m.Add(p, org.Post{Title: x.Title, Unit: unit}); unit.Name == p.Unit {
+			m.Add(p, org.Post{Title: x.Title, Unit: unit})
+			if unit.Name == p.Unit {
 				shown.Unit = unit
 			}
 		}

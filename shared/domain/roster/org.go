@@ -168,11 +168,13 @@ func (s State) checkReferences(c org.Change) error {
 
 func decideLockPerson(s State, a Actor, c LockPerson) ([]Event, error) {
 	p, ok := s.People[c.Person]
-	by, event := s.ScopeOf(a), PersonLocked{Person: c.Person, On: c.On}
+	by := s.ScopeOf(a)
+	event := PersonLocked{Person: c.Person, On: c.On}
 	if c.On && !by.Everything {
 		event.Unit = s.Org.HighestManagedUnit(by, c.Person)
 	}
-	isLocked, mayUndo := s.Locked[c.Person], s.Org.MayManage(by, s.LockedByUnit[c.Person])
+	isLocked := s.Locked[c.Person]
+	mayUndo := s.Org.MayManage(by, s.LockedByUnit[c.Person])
 	switch {
 	case !ok:
 		return nil, &Refusal{"not_found", "person"}
@@ -189,7 +191,8 @@ func decideLockPerson(s State, a Actor, c LockPerson) ([]Event, error) {
 }
 
 func (s State) withLock(e PersonLocked) State {
-	s.Locked, s.LockedByUnit = withEntry(s.Locked, e.Person, e.On), withEntry(s.LockedByUnit, e.Person, e.Unit)
+	s.Locked = withEntry(s.Locked, e.Person, e.On)
+	s.LockedByUnit = withEntry(s.LockedByUnit, e.Person, e.Unit)
 	return s
 }
 
@@ -197,7 +200,8 @@ func (s State) withLock(e PersonLocked) State {
 func withEntry[K, V comparable](m map[K]V, key K, value V) map[K]V {
 	out := map[K]V{}
 	maps.Copy(out, m)
-	if out[key] = value; value == *new(V) {
+	out[key] = value
+	if value == *new(V) {
 		delete(out, key)
 	}
 	if len(out) == 0 {
@@ -213,7 +217,8 @@ func (s State) RulesFor(body org.BodyID) map[RuleID]Rule {
 	if len(s.Org.Bodies) == 0 {
 		return s.VotingRules
 	}
-	own, out := s.Org.Bodies[body].Rules, map[RuleID]Rule{}
+	own := s.Org.Bodies[body].Rules
+	out := map[RuleID]Rule{}
 	for id, r := range s.VotingRules {
 		if slices.Contains(own, string(id)) || len(own) == 0 && !s.Org.Bodies[body].IsCouncil && !s.belongsToBody(id) {
 			out[id] = r

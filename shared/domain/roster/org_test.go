@@ -226,19 +226,22 @@ func TestHallKeepsItsSeatMap(t *testing.T) { // [U7]
 	if got := s.HallNamed("HỘI TRƯỜNG A"); !got.Plan.Equal(want) {
 		t.Errorf("%+v", got)
 	}
-	if s = applyAs(t, s, "admin", SetHall{ID: "a", Remove: true}); s.Halls != nil {
+	s = applyAs(t, s, "admin", SetHall{ID: "a", Remove: true})
+	if s.Halls != nil {
 		t.Errorf("%+v", s.Halls)
 	}
 }
 
 func TestLockCannotBeUndoneFromBelow(t *testing.T) { // [U4]
 	s := applyAs(t, office(t), "admin", setUnit(org.Unit{ID: "audit", Parent: "finance", Name: "Thanh tra", Admins: []PersonID{"nurse"}}))
-	lock, unlock := LockPerson{"clerk", true}, LockPerson{"clerk", false}
+	lock := LockPerson{"clerk", true}
+	unlock := LockPerson{"clerk", false}
 	ranks := []PersonID{"nurse", "head", "admin"}
 	for i, locker := range ranks {
 		s = applyAs(t, s, locker, lock) // each lock replaces the one from below
 		for _, lower := range ranks[:i] {
-			if events, _ := Decide(s, Actor{Person: lower, Today: testDay}, lock); len(events) > 0 || refusalOf(s, lower, unlock).Code != "account_protected" {
+			events, _ := Decide(s, Actor{Person: lower, Today: testDay}, lock)
+			if len(events) > 0 || refusalOf(s, lower, unlock).Code != "account_protected" {
 				t.Errorf("%s can undo the lock of %s", lower, locker)
 			}
 		}

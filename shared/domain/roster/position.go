@@ -48,7 +48,8 @@ func (s State) withDerivedPositions() State {
 
 // withOrgChange applies a change. Unless it edits units, it affects only the people whom it names.
 func (s State) withOrgChange(c org.Change) State {
-	if s.Org = org.Apply(s.Org, c); len(c.Units) > 0 {
+	s.Org = org.Apply(s.Org, c)
+	if len(c.Units) > 0 {
 		return s.withDerivedPositions()
 	}
 	s.People = maps.Clone(s.People)
@@ -75,7 +76,8 @@ func (s State) advanceDay(today org.Date, added []org.Position) []Event {
 
 // decidePositions returns the events that give a person the positions that a normalized command asks for.
 func decidePositions(s State, a Actor, c SetPerson) (events []Event, err error) {
-	p, by := c.Person, s.ScopeOf(a)
+	p := c.Person
+	by := s.ScopeOf(a)
 	old, exists := s.People[p.ID]
 	var change org.Change
 	switch {

@@ -7,7 +7,8 @@ import (
 )
 
 func TestRemovedPersonIDIsRefusedInCommandsButAllowedInReplay(t *testing.T) {
-	owner, p := roster.Actor{IsOwner: true}, roster.Person{ID: "an", Kind: roster.KindPerson, Name: "An"}
+	owner := roster.Actor{IsOwner: true}
+	p := roster.Person{ID: "an", Kind: roster.KindPerson, Name: "An"}
 	before := roster.Apply(roster.State{}, roster.PersonSet{Person: p})
 	removed := roster.Apply(before, roster.PersonRemoved{Person: p.ID})
 	if _, err := roster.Decide(removed, owner, roster.SetPerson{Person: p}); err == nil {

@@ -60,7 +60,8 @@ func (p Person) HasAnyRole() bool { return len(p.HeldRoles()) > 0 }
 // WithRoles returns the person with exactly these roles, in the stored form: Roles is empty for SetupRoles and for none.
 func (p Person) WithRoles(roles ...Role) Person {
 	held := slices.DeleteFunc(AllRoles(), func(r Role) bool { return !slices.Contains(roles, r) })
-	p.Admin, p.Roles = slices.Contains(held, Administrator), ""
+	p.Admin = slices.Contains(held, Administrator)
+	p.Roles = ""
 	if len(held) > 0 && !slices.Equal(held, SetupRoles()) {
 		p.Roles = listOf(held)
 	}

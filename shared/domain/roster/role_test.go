@@ -92,7 +92,8 @@ func TestAdministratorCannotJoinMeetingsThroughTheOrganization(t *testing.T) {
 
 func TestUnitAdministratorCannotGrantRolesOrManageTheirHolders(t *testing.T) {
 	s := roomWithSeparateRoles()
-	s.People["head"], s.People["staff"] = Person{ID: "head", Kind: KindPerson, Name: "Head"}, Person{ID: "staff", Kind: KindPerson, Name: "Staff"}
+	s.People["head"] = Person{ID: "head", Kind: KindPerson, Name: "Head"}
+	s.People["staff"] = Person{ID: "staff", Kind: KindPerson, Name: "Staff"}
 	s.Org = org.Apply(s.Org, org.Change{Units: []org.Unit{{ID: "u", Name: "U", Admins: []PersonID{"head"}}},
 		Positions: []org.Position{{Person: "staff", Unit: "u"}, {Person: "secretary", Unit: "u"}}})
 	head := Actor{Person: "head"}

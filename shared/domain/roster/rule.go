@@ -107,7 +107,8 @@ func decideSetRule(s State, r Rule) ([]Event, error) {
 	if err != nil {
 		return nil, err
 	}
-	if r.Version = old.Version; exists && r == old {
+	r.Version = old.Version
+	if exists && r == old {
 		return nil, nil
 	}
 	switch {

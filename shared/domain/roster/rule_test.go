@@ -59,7 +59,8 @@ func TestRulesAreVersionedAndIdempotent(t *testing.T) {
 		t.Errorf("%+v, %+v", later.VotingRules, s.VotingRules)
 	}
 	old := sampleCustomRule()
-	old.Name, old.Version = "Khác", 1
+	old.Name = "Khác"
+	old.Version = 1
 	if _, err := Decide(later, Actor{Person: "s"}, SetRule{old}); refusalCodeOf(err) != "id_already_used rule.version" {
 		t.Errorf("a change of what was changed meanwhile: %v", err)
 	}

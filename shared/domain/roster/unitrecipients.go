@@ -10,7 +10,8 @@ import (
 // else those of the closest unit above it that has any.
 func (s State) UnitRecipients(unit org.UnitID) (admins []PersonID) {
 	for _, u := range s.Org.Path(unit) {
-		if active := slices.DeleteFunc(slices.Clone(u.Admins), func(id PersonID) bool { return s.RemovedPersonIDs[id] || s.Locked[id] }); len(active) > 0 {
+		active := slices.DeleteFunc(slices.Clone(u.Admins), func(id PersonID) bool { return s.RemovedPersonIDs[id] || s.Locked[id] })
+		if len(active) > 0 {
 			admins = active
 		}
 	}

@@ -48,7 +48,8 @@ func (i Index) FindOwn(s meeting.State, author Author, q text.Query, limit int) 
 // textsByAuthor indexes the secretaries' notes, the formal questions and the comments on ballots. Secret ballots have
 // no comments.
 func textsByAuthor(s meeting.State) map[meeting.PersonID][]entry {
-	out, numbers := map[meeting.PersonID][]entry{}, s.ItemNumbers()
+	out := map[meeting.PersonID][]entry{}
+	numbers := s.ItemNumbers()
 	for _, id := range append([]meeting.ItemID{""}, s.Agenda...) {
 		add := func(author meeting.PersonID, in, content string) {
 			e := newEntry(protocol.MeetingHit{In: in, Item: string(id), Number: numbers[id], Title: s.ItemDetails(id).Title}, content)

@@ -29,7 +29,8 @@ func TestFindOwnReturnsOnlyTheAuthorsTexts(t *testing.T) { // [H24a]
 		Secretariat: map[meeting.ItemID]secretariat.State{"": {Notes: []secretariat.Note{{By: "s", Text: "vốn"}, {By: "c", Text: "vốn, by a former secretary"}}}},
 	}
 	typed := []notes.TypedNote{{Layer: meeting.LayerID{Item: "i1", Document: "d"}, Text: "hoi ve von"}, {Layer: meeting.LayerID{Item: "i1", Document: "removed"}, Text: "vốn"}}
-	index, q := search.New(s), mustParseQuery(t, "vốn").WithNearMisses()
+	index := search.New(s)
+	q := mustParseQuery(t, "vốn").WithNearMisses()
 	for _, c := range []struct {
 		author search.Author
 		want   string

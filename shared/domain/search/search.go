@@ -55,7 +55,8 @@ func New(s meeting.State) (out Index) {
 	}
 	numbers := s.ItemNumbers()
 	for _, id := range s.Agenda {
-		brief, c := s.ItemDetails(id), s.Contents[id]
+		brief := s.ItemDetails(id)
+		c := s.Contents[id]
 		at := protocol.MeetingHit{In: protocol.HitInItem, Item: string(id), Number: numbers[id], Title: brief.Title}
 		if s.Purpose == meeting.ForOpinions { // its only item repeats the title
 			at.In = protocol.HitInPoll
@@ -72,7 +73,9 @@ func New(s meeting.State) (out Index) {
 		add(&out.texts, at, stands.Text)
 		at.In = protocol.HitInDocument
 		for _, d := range c.Documents {
-			at.Document, at.Version, at.Title = string(d.ID), d.LatestVersion().Number, d.Title
+			at.Document = string(d.ID)
+			at.Version = d.LatestVersion().Number
+			at.Title = d.Title
 			add(&out.texts, at, d.Title)
 		}
 	}
@@ -101,7 +104,9 @@ func newEntry(at protocol.MeetingHit, content string) entry {
 
 // matches reports whether the entry's text contains the query q and the given person may currently see the entry.
 func (e entry) matches(s meeting.State, who meeting.PersonID, q text.Query) bool {
-	switch at, item := e.location, meeting.ItemID(e.location.Item); {
+	at := e.location
+	item := meeting.ItemID(e.location.Item)
+	switch {
 	case !q.Matches(e.forms), e.isSecretariatNote && !s.MayRead(who, meeting.SecretariatStream(item)):
 		return false
 	case at.Official != "":
@@ -129,7 +134,8 @@ func (i Index) find(entries []entry, s meeting.State, who meeting.PersonID, q te
 			continue
 		}
 		if hit, ok := e.location.WithSnippet(e.text, q); ok {
-			if out = append(out, hit); !hit.Near {
+			out = append(out, hit)
+			if !hit.Near {
 				exact++
 			}
 		}

@@ -33,7 +33,10 @@ func TestFindRespectsVisibility(t *testing.T) { // [H24a]
 	count := func(who meeting.PersonID, typed string, limit int) int {
 		return len(index.Find(s, who, mustParseQuery(t, typed), limit))
 	}
-	if a, b, few := count("a", "nhan su", 9), count("b", "nhan su", 9), count("a", "nhan su", 2); a != 3 || b != 0 || few != 2 {
+	a := count("a", "nhan su", 9)
+	b := count("b", "nhan su", 9)
+	few := count("a", "nhan su", 2)
+	if a != 3 || b != 0 || few != 2 {
 		t.Errorf("found %d, %d and %d places", a, b, few)
 	}
 	if count("b", "thường kỳ", 9) != 2 || count("b", "thương kỳ", 9) != 0 || count("a", "chưa", 9) != 0 {

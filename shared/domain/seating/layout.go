@@ -104,7 +104,10 @@ func rowSeatPositions(seats, headSeats int, aisleWidth float64) (positions []Poi
 // layoutFromPositions shifts the points so that their bounding box starts at the origin. It returns a Layout with the
 // shifted points and the size of that box.
 func layoutFromPositions(positions []Point) Layout {
-	left, top, right, bottom := math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)
+	left := math.Inf(1)
+	top := math.Inf(1)
+	right := math.Inf(-1)
+	bottom := math.Inf(-1)
 	for _, p := range positions {
 		left, right = min(left, p.X), max(right, p.X)
 		top, bottom = min(top, p.Y), max(bottom, p.Y)

@@ -80,7 +80,8 @@ func (p Plan) Assign(who org.PersonID, seat int) Plan {
 	}
 	people := make([]org.PersonID, p.Seats)
 	copy(people, p.People)
-	before, other := p.SeatOf(who), p.Occupant(seat)
+	before := p.SeatOf(who)
+	other := p.Occupant(seat)
 	if before > 0 {
 		people[before-1] = other
 	}

@@ -42,7 +42,9 @@ func TestSeatsDoNotOverlap(t *testing.T) {
 func TestSeatOrderAlternatesSidesFromTheMiddle(t *testing.T) {
 	for _, shape := range seating.Shapes() {
 		r := seating.NewLayout(shape, 19)
-		first, second, third := r.Seats[0], r.Seats[1], r.Seats[2]
+		first := r.Seats[0]
+		second := r.Seats[1]
+		third := r.Seats[2]
 		if math.Abs(first.X-r.Width/2) > 1e-9 || second.X >= first.X || third.X <= first.X || math.Abs(second.Y-third.Y) > 1e-9 {
 			t.Errorf("%s: %v, %v, %v in a room %v wide", shape, first, second, third, r.Width)
 		}
@@ -56,8 +58,10 @@ func TestPlanInvariants(t *testing.T) {
 		seats := rapid.IntRange(1, 7).Draw(rt, "seats")
 		p := seating.New(seating.UShape, seats, rapid.SliceOfN(rapid.SampledFrom(append(testPeople, "")), 0, 9).Draw(rt, "people"))
 		for range rapid.IntRange(0, 20).Draw(rt, "steps") {
-			was, before := p, fmt.Sprint(p)
-			who, seat := rapid.SampledFrom(testPeople).Draw(rt, "who"), rapid.IntRange(0, seats).Draw(rt, "seat")
+			was := p
+			before := fmt.Sprint(p)
+			who := rapid.SampledFrom(testPeople).Draw(rt, "who")
+			seat := rapid.IntRange(0, seats).Draw(rt, "seat")
 			p = p.Assign(who, seat)
 			if p.SeatOf(who) != seat || was.SeatOf(who) > 0 && seat > 0 && p.Occupant(was.SeatOf(who)) != was.Occupant(seat) && was.SeatOf(who) != seat {
 				rt.Fatalf("%s to %d: %v became %v", who, seat, was, p)

@@ -116,7 +116,9 @@ func (s State) EditNote(id NoteID, text string, by PersonID, now time.Time) Stat
 	s.Notes = slices.Clone(s.Notes)
 	n := &s.Notes[at]
 	s.NotesBytes -= n.size()
-	n.Text, n.EditedAt, n.EditedBy = text, now, by
+	n.Text = text
+	n.EditedAt = now
+	n.EditedBy = by
 	s.NotesBytes += n.size()
 	return s
 }

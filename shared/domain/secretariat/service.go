@@ -125,7 +125,8 @@ func (requests ServiceRequests) SetState(id ServiceRequestID, state ServiceState
 		return requests
 	}
 	requests = slices.Clone(requests)
-	requests[at].State, requests[at].StateChangedBy = state, by
+	requests[at].State = state
+	requests[at].StateChangedBy = by
 	return requests
 }
 

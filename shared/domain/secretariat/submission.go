@@ -109,7 +109,11 @@ func (submissions Submissions) Resolve(id SubmissionID, resolution Submission) S
 	}
 	submissions = slices.Clone(submissions)
 	p := &submissions[at]
-	p.State, p.ResolvedAt, p.ResolvedBy, p.ReturnReason, p.Document = resolution.State, resolution.ResolvedAt, resolution.ResolvedBy, resolution.ReturnReason, resolution.Document
+	p.State = resolution.State
+	p.ResolvedAt = resolution.ResolvedAt
+	p.ResolvedBy = resolution.ResolvedBy
+	p.ReturnReason = resolution.ReturnReason
+	p.Document = resolution.Document
 	return submissions
 }
 

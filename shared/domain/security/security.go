@@ -63,15 +63,19 @@ func (p Profile) Policy() Policy {
 	policy.AdminSecondFactor = true
 	policy.AdminPasswordLifetime = 60 * day
 	policy.ChangeAtFirstSignIn = true
-	policy.IdleLock, policy.ShortIdleLock = 15*time.Minute, 5*time.Minute
+	policy.IdleLock = 15 * time.Minute
+	policy.ShortIdleLock = 5 * time.Minute
 	policy.UnusedAccountLimit = 45 * day
-	policy.SecondPersonForErasing, policy.PersonalDataRetention = true, 365*day
-	policy.SecondPersonForExporting, policy.HideNames = true, true
+	policy.SecondPersonForErasing = true
+	policy.PersonalDataRetention = 365 * day
+	policy.SecondPersonForExporting = true
+	policy.HideNames = true
 	if p == Level2 {
 		return policy
 	}
 	policy.AuditRetention = 730 * day
 	policy.PersonalDataRetention = 90 * day
-	policy.DeviceApproval, policy.OfficeAccountOnly = true, true
+	policy.DeviceApproval = true
+	policy.OfficeAccountOnly = true
 	return policy
 }

@@ -30,7 +30,8 @@ func (t Task) autoAccept(at time.Time) Task {
 
 // apply applies one event to the task.
 func (t Task) apply(e Event) Task {
-	t.UpdatedAt, t.Revision = e.At, t.Revision+1
+	t.UpdatedAt = e.At
+	t.Revision = t.Revision + 1
 	step := historyStepOf(e)
 	switch b := e.Body.(type) {
 	case TaskAccepted:
@@ -53,13 +54,17 @@ func (t Task) apply(e Event) Task {
 		t = t.withState(Withdrawn, e.At).clearRequests()
 	case Amended:
 		if b.Description != t.Description {
-			step.Text, t.RewordedSinceReassignment = t.Description, len(t.FormerAssignees) > 0 && b.Conclusion > t.Source.Conclusion
+			step.Text = t.Description
+			t.RewordedSinceReassignment = len(t.FormerAssignees) > 0 && b.Conclusion > t.Source.Conclusion
 		}
-		t.Description, t.Helpers, t.Source.Conclusion = b.Description, b.Helpers, max(t.Source.Conclusion, b.Conclusion)
+		t.Description = b.Description
+		t.Helpers = b.Helpers
+		t.Source.Conclusion = max(t.Source.Conclusion, b.Conclusion)
 	case RemindersSet:
 		t.Rules = b.Rules
 	case TakenOver:
-		t.Assigner, t.Clerk = b.By, ""
+		t.Assigner = b.By
+		t.Clerk = ""
 		t = t.autoAccept(e.At)
 	case PersonRemoved:
 		t = t.markPersonRemoved(b.Person, e.At)
@@ -81,7 +86,8 @@ func (t Task) applyRequestEvent(e Event) Task {
 		t.Extension = RequestToAssigner{ID: b.Step, By: e.By, At: e.At, Text: b.Text, Due: b.Due}
 	case DueSet:
 		t.DueChanged = t.DueChanged || t.Due != "" && t.Due != b.Due
-		t.Due, t.Extension = b.Due, RequestToAssigner{}
+		t.Due = b.Due
+		t.Extension = RequestToAssigner{}
 	case ReassignRequested:
 		t.Reassignment = RequestToAssigner{ID: b.Step, By: e.By, At: e.At, Text: b.Text, To: b.To}
 	case Declined:
@@ -97,14 +103,17 @@ func (t Task) applyRequestEvent(e Event) Task {
 
 func (t Task) withState(s State, at time.Time) Task {
 	if t.State != s {
-		t.State, t.Since = s, at
+		t.State = s
+		t.Since = at
 	}
 	return t
 }
 
 // clearRequests removes all pending requests.
 func (t Task) clearRequests() Task {
-	t.Question, t.Extension, t.Reassignment = RequestToAssigner{}, RequestToAssigner{}, RequestToAssigner{}
+	t.Question = RequestToAssigner{}
+	t.Extension = RequestToAssigner{}
+	t.Reassignment = RequestToAssigner{}
 	return t
 }
 
@@ -113,7 +122,8 @@ func (t Task) reassign(assignee Party, at time.Time) Task {
 	t.FormerAssignees = append(slices.Clip(t.FormerAssignees), t.Assignee.Person)
 	t.Assignee = assignee
 	t.Helpers = withoutPerson(t.Helpers, assignee.Person)
-	t.State, t.Since = Open, at
+	t.State = Open
+	t.Since = at
 	return t.clearRequests()
 }
 
@@ -147,7 +157,8 @@ func (t Task) appendHistoryStep(step HistoryStep) Task {
 	t.Steps = append(slices.Clip(t.Steps), step)
 	size, from := 0, len(t.Steps)
 	for from > 0 && len(t.Steps)-from < MaxSteps {
-		if size += t.Steps[from-1].size(); size > MaxStepsSize {
+		size += t.Steps[from-1].size()
+		if size > MaxStepsSize {
 			break
 		}
 		from--
@@ -168,22 +179,31 @@ func (s HistoryStep) size() int {
 func historyStepOf(e Event) HistoryStep {
 	s := HistoryStep{Kind: e.Body.Kind(), By: e.By, For: e.For, At: e.At}
 	w := messageOf(e.Body)
-	s.ID, s.Text, s.Files = w.Step, w.Text, w.Files
+	s.ID = w.Step
+	s.Text = w.Text
+	s.Files = w.Files
 	switch b := e.Body.(type) {
 	case Assigned:
-		s.Due, s.To = b.Due, b.Assignee
+		s.Due = b.Due
+		s.To = b.Assignee
 	case SubtaskAssigned:
 		s.To = b.To
 	case ExtensionRequested:
-		s.ID, s.Text, s.Due = b.Step, b.Text, b.Due
+		s.ID = b.Step
+		s.Text = b.Text
+		s.Due = b.Due
 	case DueSet:
 		s.Text, s.Due = b.Text, b.Due
 	case ReassignRequested:
-		s.ID, s.Text, s.To = b.Step, b.Text, b.To
+		s.ID = b.Step
+		s.Text = b.Text
+		s.To = b.To
 	case Reassigned:
-		s.Text, s.To = b.Text, b.To
+		s.Text = b.Text
+		s.To = b.To
 	case Declined:
-		s.ID, s.Text = b.Request, b.Text
+		s.ID = b.Request
+		s.Text = b.Text
 	case TaskConfirmed:
 		s.Text = b.Text
 	case Returned:

@@ -28,14 +28,17 @@ func (d *decision) assign(c Assign) error {
 	}
 	if c.Parent != "" {
 		parent, _ := d.list.Task(c.Parent)
-		given.Root, given.AncestorAssigners = parent.rootID(), append(slices.Clip(parent.AncestorAssigners), parent.Assigner.Person)
-		given.Assigner, given.Source = parent.Assignee, parent.Source
+		given.Root = parent.rootID()
+		given.AncestorAssigners = append(slices.Clip(parent.AncestorAssigners), parent.Assigner.Person)
+		given.Assigner = parent.Assignee
+		given.Source = parent.Source
 		d.emit(given)
 		d.emit(SubtaskAssigned{Ref{c.Parent}, c.Task, given.Assignee})
 		return nil
 	}
 	if given.Assigner.Person != d.actor.Person {
-		given.Clerk, d.onBehalfOf = d.actor.Person, given.Assigner.Person
+		given.Clerk = d.actor.Person
+		d.onBehalfOf = given.Assigner.Person
 	}
 	d.emit(given)
 	return nil
@@ -113,7 +116,8 @@ func (d *decision) setDue(c SetDue) error {
 	if err != nil {
 		return err
 	}
-	decides, same := d.task.MayActAsAssigner(d.actor.Person), c.Due == d.task.Due
+	decides := d.task.MayActAsAssigner(d.actor.Person)
+	same := c.Due == d.task.Due
 	pending := d.task.Extension
 	switch {
 	case !decides && d.task.Assignee.Person != d.actor.Person:

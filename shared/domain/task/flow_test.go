@@ -110,7 +110,8 @@ func TestSubtasks(t *testing.T) {
 	if got := w.task(t, "t1"); got.State != task.Accepted {
 		t.Errorf("who gives parts has accepted: %s", got.State)
 	}
-	if got := w.task(t, "a"); got.Assigner.Person != leadAssignee || got.Root != "t1" || got.AncestorAssigners[0] != chair || got.Source.Title == "" {
+	got := w.task(t, "a")
+	if got.Assigner.Person != leadAssignee || got.Root != "t1" || got.AncestorAssigners[0] != chair || got.Source.Title == "" {
 		t.Errorf("a part is %+v", got)
 	}
 	w.wantRefusal(t, meeting.DelegationCycle, leadAssignee, part("c", "t1", chair), part("c", "t1", leadAssignee))
@@ -134,12 +135,14 @@ func TestSubtasks(t *testing.T) {
 
 func TestSubtaskLimits(t *testing.T) {
 	w := newFixtureWithTask(t)
-	parent, who := task.ID("t1"), leadAssignee
+	parent := task.ID("t1")
+	who := leadAssignee
 	for n := range task.MaxDepth - 1 {
 		next := task.PersonID(fmt.Sprint("p", n))
 		c := task.Assign{Ref: task.Ref{Task: task.ID(fmt.Sprint("d", n))}, Description: "Phần", Assignee: newParty(next), Parent: parent}
 		w.mustDo(t, who, c)
-		parent, who = c.Task, next
+		parent = c.Task
+		who = next
 	}
 	w.wantRefusal(t, meeting.TooMany, who, task.Assign{Ref: task.Ref{Task: "x"}, Description: "Phần", Assignee: newParty("y"), Parent: parent})
 	for n := range task.MaxTasksInTree - task.MaxDepth {
@@ -203,7 +206,8 @@ func TestInvalidCommandsAreRefused(t *testing.T) {
 		task.Report{Ref: taskRef, Message: task.Message{Step: "s", Files: []task.File{{Hash: "../x", Name: "a"}}}})
 	w.wantRefusal(t, meeting.NeedsReason, leadAssignee, task.Report{Ref: taskRef, Message: newMessage("s")}, task.SetDue{Ref: taskRef, Step: "s", Due: "2026-12-31"})
 	w.wantRefusal(t, meeting.TooMany, leadAssignee, task.Report{Ref: taskRef, Message: task.Message{Step: "s", Files: make([]task.File, task.MaxFiles+1)}})
-	chatty, novel := newFixtureWithTask(t), task.Report{Ref: taskRef, Message: newMessage("r", "Đang làm")}
+	chatty := newFixtureWithTask(t)
+	novel := task.Report{Ref: taskRef, Message: newMessage("r", "Đang làm")}
 	for n := range task.MaxRecentSteps {
 		novel.Step = task.StepID(fmt.Sprint("r", n))
 		chatty.now = noon
@@ -230,13 +234,15 @@ func TestDueDateIsCheckedAgainstIssueTime(t *testing.T) {
 	c := task.Assign{Ref: taskRef, Description: "Việc", Due: "2026-11-24", Assignee: newParty(leadAssignee), IssuedAt: noon}
 	w.now = noon.Add(20 * time.Hour)
 	w.mustDo(t, chair, c)
-	c.Task, c.IssuedAt = "t2", time.Time{}
+	c.Task = "t2"
+	c.IssuedAt = time.Time{}
 	w.wantRefusal(t, meeting.Invalid, chair, c)
 	c.IssuedAt = noon.Add(-365 * 24 * time.Hour) // beyond the maximum offline delay
 	w.wantRefusal(t, meeting.Invalid, chair, c)
 	// At 06:00 in Vietnam, the UTC date is still the previous day.
 	w.now = parseTime("2026-11-24 06:00")
-	c.Due, c.IssuedAt = "2026-11-23", time.Time{}
+	c.Due = "2026-11-23"
+	c.IssuedAt = time.Time{}
 	w.wantRefusal(t, meeting.Invalid, chair, c)
 }
 

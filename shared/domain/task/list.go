@@ -104,9 +104,11 @@ func Apply(list List, events ...Event) List {
 }
 
 func (list List) clone() List {
-	list.tasks, list.bytesByTask = maps.Clone(list.tasks), maps.Clone(list.bytesByTask)
+	list.tasks = maps.Clone(list.tasks)
+	list.bytesByTask = maps.Clone(list.bytesByTask)
 	if list.tasks == nil {
-		list.tasks, list.bytesByTask = map[ID]Task{}, map[ID]int{}
+		list.tasks = map[ID]Task{}
+		list.bytesByTask = map[ID]int{}
 	}
 	return list
 }
@@ -120,7 +122,8 @@ func (list *List) put(t Task) {
 		return // only for a year above 9999, which no server writes
 	}
 	list.remove(t.ID)
-	list.tasks[t.ID], list.bytesByTask[t.ID] = t, len(data)+1
+	list.tasks[t.ID] = t
+	list.bytesByTask[t.ID] = len(data) + 1
 	list.totalBytes += len(data) + 1
 }
 

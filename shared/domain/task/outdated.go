@@ -14,7 +14,8 @@ func (t Task) IsOutdated(revisions []meeting.Conclusion) bool {
 	if n := t.Source.Conclusion; n < 1 || n >= len(revisions) || t.State == Withdrawn || t.Parent != "" {
 		return false
 	}
-	basis, latest := revisions[t.Source.Conclusion-1].Text, revisions[len(revisions)-1].Text
+	basis := revisions[t.Source.Conclusion-1].Text
+	latest := revisions[len(revisions)-1].Text
 	if !t.IsStatedIn(basis) {
 		return !slices.Equal(Sentences(basis), Sentences(latest))
 	}
@@ -24,12 +25,14 @@ func (t Task) IsOutdated(revisions []meeting.Conclusion) bool {
 // quotedPassage returns the sentences that the task quotes. It includes those that follow, up to the next numbered line or
 // assignment, because they may give a deadline or a condition.
 func (t Task) quotedPassage(conclusion string) (out []string) {
-	quoted, isInside := Sentences(t.Description), false
+	quoted := Sentences(t.Description)
+	isInside := false
 	for line := range strings.Lines(conclusion) {
 		isInside = isInside && !listNumber.MatchString(strings.TrimSpace(line))
 		for _, s := range Sentences(line) {
 			isQuoted := slices.ContainsFunc(quoted, func(part string) bool { return strings.Contains(s, part) })
-			if isInside = isQuoted || isInside && !assignmentToAName.MatchString(s); isInside {
+			isInside = isQuoted || isInside && !assignmentToAName.MatchString(s)
+			if isInside {
 				out = append(out, s)
 			}
 		}

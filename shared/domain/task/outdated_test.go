@@ -16,7 +16,8 @@ func TestTaskIsOutdatedUntilItIsConfirmed(t *testing.T) {
 		"Sửa cầu, kinh phí 200 triệu.": true, "Cầu (200 triệu)": true, "Báo cáo.": true, "Lập dự toán.": false,
 		"Sửa cầu, kinh phí 150 triệu.": true, // edited by hand, so its deadline may be the old one
 	} {
-		ref, chair := task.Ref{Task: "t"}, task.Actor{Person: "chair"}
+		ref := task.Ref{Task: "t"}
+		chair := task.Actor{Person: "chair"}
 		assigned := task.Event{By: "chair", Body: task.Assigned{Ref: ref, Description: description, Assigner: task.Party{Person: "chair"},
 			Assignee: task.Party{Person: "nam"}, Source: task.Source{Meeting: "m", Item: "i", Conclusion: 1}}}
 		list := task.Apply(task.List{}, assigned)

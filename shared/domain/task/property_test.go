@@ -62,7 +62,8 @@ func genCommand(t *rapid.T) task.Command {
 func runRandomCommands(t *rapid.T, afterEach func(w *fixture, before task.List, who task.PersonID, c task.Command, events []task.Event, err error)) *fixture {
 	w := newFixtureWithTask(t)
 	for range rapid.IntRange(1, 30).Draw(t, "commands") {
-		who, c := rapid.SampledFrom(append([]task.PersonID{""}, allPeople...)).Draw(t, "actor"), genCommand(t)
+		who := rapid.SampledFrom(append([]task.PersonID{""}, allPeople...)).Draw(t, "actor")
+		c := genCommand(t)
 		before := w.allTasks
 		events, err := w.do(who, c)
 		if afterEach != nil {
@@ -174,7 +175,9 @@ func TestListSizeIsBounded(t *testing.T) {
 	}
 	var all []task.Task
 	for n := range 60 {
-		long.ID, long.AssignedAt, long.UpdatedAt = task.ID(fmt.Sprint("n", n)), noon, noon.Add(time.Duration(n)*time.Minute)
+		long.ID = task.ID(fmt.Sprint("n", n))
+		long.AssignedAt = noon
+		long.UpdatedAt = noon.Add(time.Duration(n) * time.Minute)
 		all = append(all, long)
 	}
 	b := task.Apply(task.NewList(all...), task.Event{By: chair, At: noon.Add(time.Hour * 9), Body: task.Assigned{Ref: taskRef, Description: "Việc", Assigner: newParty(chair), Assignee: newParty(leadAssignee)}})
@@ -192,7 +195,8 @@ func TestListSizeIsBounded(t *testing.T) {
 func TestListEvictsOldestFinishedTasks(t *testing.T) {
 	var all []task.Event
 	for n := range 300 {
-		on, at := task.Ref{Task: task.ID(fmt.Sprintf("t%03d", n))}, noon.Add(time.Duration(n)*time.Minute)
+		on := task.Ref{Task: task.ID(fmt.Sprintf("t%03d", n))}
+		at := noon.Add(time.Duration(n) * time.Minute)
 		all = append(all, task.Event{By: chair, At: at, Body: task.Assigned{Ref: on, Description: "Việc", Assigner: newParty(chair), Assignee: newParty(leadAssignee)}})
 		if n != 0 {
 			all = append(all, task.Event{By: chair, At: at, Body: task.TaskConfirmed{Ref: on}})

@@ -44,7 +44,9 @@ func parseDueDate(sentence, today string) string {
 		if !introducesDeadline(s[:m[0]]) || m[6] < 0 && quantityUnit.MatchString(s[m[1]:]) {
 			continue
 		}
-		day, month, year := regexpGroupAsInt(s, m, 1), regexpGroupAsInt(s, m, 2), regexpGroupAsInt(s, m, 3)
+		day := regexpGroupAsInt(s, m, 1)
+		month := regexpGroupAsInt(s, m, 2)
+		year := regexpGroupAsInt(s, m, 3)
 		if due, ok := nextOccurrence(now, year, func(year int) time.Time { return dateOf(year, month, day) }); ok {
 			return due
 		}
@@ -58,7 +60,8 @@ func parseDueDate(sentence, today string) string {
 	}
 	for _, m := range quarterPattern.FindAllStringSubmatchIndex(s, -1) {
 		quarter := slices.Index([]string{"i", "ii", "iii", "iv", "1", "2", "3", "4"}, s[m[2]:m[3]])%4 + 1
-		if due, ok := nextOccurrence(now, regexpGroupAsInt(s, m, 2), func(year int) time.Time { return endOfMonth(year, 3*quarter) }); ok && introducesDeadline(s[:m[0]]) {
+		due, ok := nextOccurrence(now, regexpGroupAsInt(s, m, 2), func(year int) time.Time { return endOfMonth(year, 3*quarter) })
+		if ok && introducesDeadline(s[:m[0]]) {
 			return due
 		}
 	}

@@ -81,7 +81,8 @@ func FuzzPropose(f *testing.F) {
 	f.Fuzz(func(t *testing.T, conclusion string) {
 		for _, p := range task.ProposeFromConclusion(conclusion, testPeople, "2026-11-24") {
 			if p.Assignee == "" { // the user chooses one
-				p.Assignee, p.Helpers = "tc", nil
+				p.Assignee = "tc"
+				p.Helpers = nil
 			}
 			give := task.Assign{Ref: taskRef, Description: p.Description, Due: p.Due, Assignee: task.Party{Person: p.Assignee}}
 			for _, who := range p.Helpers {
@@ -99,7 +100,8 @@ func TestProposalFindsAPersonByGivenName(t *testing.T) {
 		{ID: "chanh", Name: "Võ Văn Chánh"}, {ID: "ha", Name: "Lê Thu Hà"}, {ID: "ha2", Name: "Vũ Mạnh Hà"}}
 	for name, want := range map[string]task.PersonID{"đ/c Mai": "mai", "bà Mai,": "mai", "đ/c Mai Thị Uyên": "uyen", "đồng chí Thu Hà": "ha",
 		"đ/c Hà": "", "đồng chí Thư ký": "", "đồng chí Chánh văn phòng": "", "ông Mai Văn Lạ": ""} {
-		if got := task.ProposeFromConclusion("Giao "+name+" chỉ đạo sửa đường", people, "2027-01-02"); len(got) != 1 || got[0].Assignee != want {
+		got := task.ProposeFromConclusion("Giao "+name+" chỉ đạo sửa đường", people, "2027-01-02")
+		if len(got) != 1 || got[0].Assignee != want {
 			t.Errorf("%s: got %+v, want %q", name, got, want)
 		}
 	}
@@ -128,7 +130,8 @@ func TestDescriptionNamesFormerAssignee(t *testing.T) {
 		if x.DescriptionNamesFormerAssignee() {
 			t.Errorf("%q, never reassigned", description)
 		}
-		if x.FormerAssignees = []task.PersonID{"mai"}; x.DescriptionNamesFormerAssignee() != want {
+		x.FormerAssignees = []task.PersonID{"mai"}
+		if x.DescriptionNamesFormerAssignee() != want {
 			t.Errorf("%q: want %v", description, want)
 		}
 	}

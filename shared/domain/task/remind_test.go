@@ -91,14 +91,31 @@ func TestPersonWhoMustRespondIsReminded(t *testing.T) {
 		change func(*task.Task)
 		want   string
 	}{
-		"not accepted":       {func(x *task.Task) { x.State, x.Since = task.Open, since }, "; lead unaccepted 2; ; lead unaccepted 7"},
-		"handed in":          {func(x *task.Task) { x.State, x.Since = task.Submitted, since }, "; chair judge 2; ; chair judge 7"},
+		"not accepted": {func(x *task.Task) {
+			x.State = task.Open
+			x.Since = since
+		}, "; lead unaccepted 2; ; lead unaccepted 7"},
+		"handed in": {func(x *task.Task) {
+			x.State = task.Submitted
+			x.Since = since
+		}, "; chair judge 2; ; chair judge 7"},
 		"a question":         {func(x *task.Task) { x.Question = task.RequestToAssigner{ID: "q", At: since} }, "; chair reply 2; ; chair reply 7"},
 		"more time":          {func(x *task.Task) { x.Extension = task.RequestToAssigner{ID: "q", At: since} }, "; chair reply 2; ; chair reply 7"},
 		"who led it is gone": {func(x *task.Task) { x.Assignee.RemovedAt = since }, "chair leaderless 1; ; chair leaderless 4; "},
-		"its own rules":      {func(x *task.Task) { x.State, x.Since, x.Rules = task.Open, since, &task.ReminderRules{Wait: 1} }, "lead unaccepted 1; ; ; "},
-		"no reminders":       {func(x *task.Task) { x.State, x.Since, x.Rules = task.Open, since, &task.ReminderRules{} }, "; ; ; "},
-		"over":               {func(x *task.Task) { x.State, x.Since = task.Confirmed, since }, "; ; ; "},
+		"its own rules": {func(x *task.Task) {
+			x.State = task.Open
+			x.Since = since
+			x.Rules = &task.ReminderRules{Wait: 1}
+		}, "lead unaccepted 1; ; ; "},
+		"no reminders": {func(x *task.Task) {
+			x.State = task.Open
+			x.Since = since
+			x.Rules = &task.ReminderRules{}
+		}, "; ; ; "},
+		"over": {func(x *task.Task) {
+			x.State = task.Confirmed
+			x.Since = since
+		}, "; ; ; "},
 	} {
 		x := acceptedTask("")
 		c.change(&x)

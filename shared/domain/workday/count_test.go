@@ -8,8 +8,10 @@ import (
 func TestIndexAgreesWithCalendar(t *testing.T) {
 	entered := Calendar{2028: {OfficialNotice: "Thông báo số 12/TB-BNV", DatesOff: []string{"2028-01-25", "2028-01-26"}, ExtraWorkingDates: []string{"2028-02-05"}}}
 	for _, c := range []Calendar{defaultCalendar, entered} {
-		from, to := parseDay("2026-01-01"), parseDay("2028-12-31")
-		count, n := c.Index(from, to), 0
+		from := parseDay("2026-01-01")
+		to := parseDay("2028-12-31")
+		count := c.Index(from, to)
+		n := 0
 		for d := from; !d.After(to); d = d.AddDate(0, 0, 1) {
 			if c.Is(d) {
 				n++

@@ -12,7 +12,9 @@ type Index struct {
 // Index numbers the working days between the dates from and to, inclusive.
 func (c Calendar) Index(from, to time.Time) Index {
 	out := Index{firstDay: startOfDay(from)}
-	n, year, off := 0, 0, map[string]bool{}
+	n := 0
+	year := 0
+	off := map[string]bool{}
 	for day := out.firstDay; !day.After(to); day = day.AddDate(0, 0, 1) {
 		if day.Year() != year {
 			year = day.Year()
@@ -29,7 +31,8 @@ func (c Calendar) Index(from, to time.Time) Index {
 
 // workdayOverridesByDate maps each date in the year's schedule to whether it is a day off.
 func (c Calendar) workdayOverridesByDate(year int) map[string]bool {
-	notice, out := c.ScheduleFor(year), map[string]bool{}
+	notice := c.ScheduleFor(year)
+	out := map[string]bool{}
 	for _, day := range notice.DatesOff {
 		out[day] = true
 	}

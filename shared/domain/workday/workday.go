@@ -62,7 +62,8 @@ func (c Calendar) SubtractWorkdays(t time.Time, n int) time.Time { return c.shif
 
 func (c Calendar) shiftByWorkdays(t time.Time, n, step int) time.Time {
 	for t = t.In(VietnamTimeZone); n > 0; {
-		if t = t.AddDate(0, 0, step); c.Is(t) {
+		t = t.AddDate(0, 0, step)
+		if c.Is(t) {
 			n--
 		}
 	}

@@ -25,7 +25,8 @@ func forEachBackend(t *testing.T, maxBytes int64, test func(t *testing.T, s *Sto
 
 func TestSaveAndLoad(t *testing.T) {
 	forEachBackend(t, 1<<20, func(t *testing.T, s *Store) {
-		a, b := s.Area("room", "ngan"), s.Area("room", "van")
+		a := s.Area("room", "ngan")
+		b := s.Area("room", "van")
 		for _, name := range []string{"outbox", "meeting/1", "meeting/2"} {
 			if err := a.SaveRecord(name, []byte("of "+name)); err != nil {
 				t.Fatal(err)
@@ -129,7 +130,8 @@ func TestDocumentsNotRetainedAreDeletedAndRejected(t *testing.T) {
 	forEachBackend(t, 1<<20, func(t *testing.T, s *Store) {
 		a, other := s.Area("x"), s.Area("y")
 		for _, doc := range []string{"kept", "secret"} {
-			if err := errors.Join(a.PutDocumentPart(doc, "p1", []byte("page")), other.PutDocumentPart(doc, "p1", []byte("page"))); err != nil {
+			err := errors.Join(a.PutDocumentPart(doc, "p1", []byte("page")), other.PutDocumentPart(doc, "p1", []byte("page")))
+			if err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -206,10 +208,13 @@ func TestStoreMatchesMapModel(t *testing.T) {
 func checkAgainstMap(t *rapid.T, open storeOpener) {
 	a := open(1 << 30).Area("x")
 	want := map[string]string{}
-	docs, names := rapid.SampledFrom([]string{"d", "D", "e"}), rapid.SampledFrom([]string{"p1", "p2", "info"})
+	docs := rapid.SampledFrom([]string{"d", "D", "e"})
+	names := rapid.SampledFrom([]string{"p1", "p2", "info"})
 	t.Repeat(map[string]func(*rapid.T){
 		"put": func(t *rapid.T) {
-			d, n, v := docs.Draw(t, "doc"), names.Draw(t, "name"), rapid.String().Draw(t, "value")
+			d := docs.Draw(t, "doc")
+			n := names.Draw(t, "name")
+			v := rapid.String().Draw(t, "value")
 			if err := a.PutDocumentPart(d, n, []byte(v)); err != nil {
 				t.Fatal(err)
 			}
@@ -249,7 +254,8 @@ func TestConcurrentAccess(t *testing.T) {
 			all.Go(func() {
 				a := s.Area(fmt.Sprint(g % 2))
 				for i := range 60 {
-					name, text := fmt.Sprint("p", i%7), strings.Repeat(fmt.Sprint(i%7), 500)
+					name := fmt.Sprint("p", i%7)
+					text := strings.Repeat(fmt.Sprint(i%7), 500)
 					if err := a.PutDocumentPart(fmt.Sprint(i%3), name, []byte(text)); err != nil && !errors.Is(err, ErrNotRetained) {
 						t.Error(err)
 					}
@@ -279,7 +285,8 @@ func TestDataSurvivesReopen(t *testing.T) {
 		if !s.IsPersistent() {
 			t.Error("the store is not persistent")
 		}
-		if err := errors.Join(a.PutDocumentPart("doc", "p1", []byte("page")), a.PutDocumentPart("doc", "info", []byte("about")), a.SaveRecordAsync("s", []byte("soon")), a.SaveRecord("r", []byte("record"))); err != nil {
+		err := errors.Join(a.PutDocumentPart("doc", "p1", []byte("page")), a.PutDocumentPart("doc", "info", []byte("about")), a.SaveRecordAsync("s", []byte("soon")), a.SaveRecord("r", []byte("record")))
+		if err != nil {
 			t.Fatal(err)
 		}
 		s2 := open(1 << 20)
@@ -301,7 +308,8 @@ func TestDataSurvivesReopen(t *testing.T) {
 			t.Fatal(err)
 		}
 		c := open(1 << 20).Area("x")
-		if _, ok := c.LoadRecord("r"); !ok || c.HasDocumentPart("doc", "p1") || c.HasDocumentPart("doc", "info") || len(c.RecordNames("")) != 1 {
+		_, ok := c.LoadRecord("r")
+		if !ok || c.HasDocumentPart("doc", "p1") || c.HasDocumentPart("doc", "info") || len(c.RecordNames("")) != 1 {
 			t.Errorf("after a wipe: the record %v, records %v", ok, c.RecordNames(""))
 		}
 	})
@@ -310,7 +318,8 @@ func TestDataSurvivesReopen(t *testing.T) {
 func TestCreateDoesNotOverwrite(t *testing.T) {
 	forEachPersistentBackend(t, func(t *testing.T, fresh func() storeOpener) {
 		open := fresh()
-		one, two := open(1<<20).Area("x"), open(1<<20).Area("x")
+		one := open(1 << 20).Area("x")
+		two := open(1 << 20).Area("x")
 		if err := one.CreateRecord("ballot", []byte("one")); err != nil {
 			t.Fatal(err)
 		}

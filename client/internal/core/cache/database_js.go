@@ -107,15 +107,20 @@ func (d *database) list() ([]fileInfo, error) {
 	before := d.committedSeq
 	d.mu.Unlock()
 	err := d.runTransaction("readonly", false, func(part func(string) js.Value) {
-		names, used = part(lastUseTimeObjectStore).Call("getAllKeys"), part(lastUseTimeObjectStore).Call("getAll")
-		smallNames, smalls = part(smallFileObjectStore).Call("getAllKeys"), part(smallFileObjectStore).Call("getAll")
+		names = part(lastUseTimeObjectStore).Call("getAllKeys")
+		used = part(lastUseTimeObjectStore).Call("getAll")
+		smallNames = part(smallFileObjectStore).Call("getAllKeys")
+		smalls = part(smallFileObjectStore).Call("getAll")
 	})
 	if err != nil {
 		return nil, err
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	names, used, smallNames, smalls = names.Get("result"), used.Get("result"), smallNames.Get("result"), smalls.Get("result")
+	names = names.Get("result")
+	used = used.Get("result")
+	smallNames = smallNames.Get("result")
+	smalls = smalls.Get("result")
 	newer := func(name string) bool { return d.changeSeqByFileName[name] > before } // changed locally since the read began
 	maps.DeleteFunc(d.smallFiles, func(name string, _ []byte) bool { return !newer(name) })
 	for i := range smallNames.Length() {
@@ -125,7 +130,8 @@ func (d *database) list() ([]fileInfo, error) {
 	}
 	var all []fileInfo
 	for i := range names.Length() {
-		name, of := names.Index(i).String(), used.Index(i)
+		name := names.Index(i).String()
+		of := used.Index(i)
 		if _, exists := d.smallFiles[name]; isHeldInMemory(name) && !exists {
 			continue
 		}
@@ -272,7 +278,8 @@ func (d *database) enqueueAndWait(op *queuedOperation) error {
 // enqueue queues an operation and makes it visible to reads immediately. The caller holds d.mu.
 func (d *database) enqueue(op *queuedOperation) {
 	d.queue = append(d.queue, op)
-	if d.lastSeq++; isHeldInMemory(op.name) {
+	d.lastSeq++
+	if isHeldInMemory(op.name) {
 		d.changeSeqByFileName[op.name] = d.lastSeq
 	}
 	switch {
@@ -313,7 +320,8 @@ func (d *database) flush() (more bool) {
 		time.Sleep(batchDelay)
 	}
 	d.mu.Lock()
-	batch, last := d.queue, d.lastSeq
+	batch := d.queue
+	last := d.lastSeq
 	d.queue = nil
 	d.mu.Unlock()
 	if len(batch) == 0 {

@@ -99,7 +99,8 @@ func TestFilesAreUnreadableWithoutKey(t *testing.T) {
 // able to use the old key afterwards.
 func TestWipeRotatesKeyOfSurvivingRecords(t *testing.T) {
 	dir := t.TempDir()
-	a, window := Open(dir, 1<<20).Area("x"), Open(dir, 1<<20).Area("x")
+	a := Open(dir, 1<<20).Area("x")
+	window := Open(dir, 1<<20).Area("x")
 	for _, a := range []*Area{a, window} {
 		if err := errors.Join(a.SaveRecord("r", []byte(secretText)), a.PutDocumentPart("doc", "p1", []byte(secretText))); err != nil {
 			t.Fatal(err)
@@ -133,7 +134,8 @@ func TestTemporaryKeyErrorKeepsFiles(t *testing.T) {
 	if err != nil || len(found) != 1 {
 		t.Fatal(found, err)
 	}
-	file, aside := filepath.Join(place, found[0].Name()), filepath.Join(t.TempDir(), "key")
+	file := filepath.Join(place, found[0].Name())
+	aside := filepath.Join(t.TempDir(), "key")
 	if err := errors.Join(os.Rename(file, aside), os.Mkdir(file, 0o700)); err != nil { // the read fails with an error other than fs.ErrNotExist
 		t.Fatal(err)
 	}
@@ -152,7 +154,8 @@ func TestTemporaryKeyErrorKeepsFiles(t *testing.T) {
 func TestPreReleaseStoreIsIgnoredAndUnchanged(t *testing.T) {
 	dir := t.TempDir()
 	earlier := newStore(disk{dir, newKeyStore(dir)}, 1<<20, time.Now).Area("x")
-	if err := errors.Join(earlier.SaveRecord("r", []byte(secretText)), earlier.PutDocumentPart("doc", "p1", []byte(secretText))); err != nil {
+	err := errors.Join(earlier.SaveRecord("r", []byte(secretText)), earlier.PutDocumentPart("doc", "p1", []byte(secretText)))
+	if err != nil {
 		t.Fatal(err)
 	}
 	area := Open(dir, 1).Area("x")
@@ -167,7 +170,8 @@ func TestUnencryptedFileOnDiskIsRejected(t *testing.T) {
 	dir := t.TempDir()
 	s := newStore(disk{dir, newKeyStore(dir)}, 1<<20, time.Now)
 	area := s.Area("x")
-	if err := errors.Join(area.SaveRecord("r", nil), s.backend.write(area.recordPath("r"), addChecksum([]byte("r\nforged")), true)); err != nil {
+	err := errors.Join(area.SaveRecord("r", nil), s.backend.write(area.recordPath("r"), addChecksum([]byte("r\nforged")), true))
+	if err != nil {
 		t.Fatal(err)
 	}
 	if data, ok := area.LoadRecord("r"); ok {

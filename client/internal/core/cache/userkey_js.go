@@ -22,7 +22,8 @@ func cryptInBrowser(operation string, secret, nonce []byte, path string, data []
 		}
 		algorithm := map[string]any{"name": "AES-GCM", "iv": bytesToJS(nonce), "additionalData": bytesToJS([]byte(path))}
 		if buffer, err := awaitPromise(subtle.Call(operation, algorithm, key, bytesToJS(data)), 0); err == nil {
-			out, ok = bytesFromJS(js.Global().Get("Uint8Array").New(buffer)), true
+			out = bytesFromJS(js.Global().Get("Uint8Array").New(buffer))
+			ok = true
 		}
 	})
 	return out, ok

@@ -8,9 +8,11 @@ import (
 
 func TestUserKeyEncryptsAllButThePlainRecords(t *testing.T) {
 	plain := NewMemory(1 << 20).Area("a")
-	mine, other := plain.WithUserKey([UserKeySize]byte{1}, "outbox"), plain.WithUserKey([UserKeySize]byte{2}, "outbox")
+	mine := plain.WithUserKey([UserKeySize]byte{1}, "outbox")
+	other := plain.WithUserKey([UserKeySize]byte{2}, "outbox")
 	secret := bytes.Repeat([]byte("secret"), 10_000) // large enough for Web Crypto
-	if err := errors.Join(mine.SaveRecord("notes", secret), mine.SaveRecord("outbox/1", secret), mine.PutDocumentPart("d", "p", secret)); err != nil {
+	err := errors.Join(mine.SaveRecord("notes", secret), mine.SaveRecord("outbox/1", secret), mine.PutDocumentPart("d", "p", secret))
+	if err != nil {
 		t.Fatal(err)
 	}
 	for name, c := range map[string]struct {

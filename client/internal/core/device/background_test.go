@@ -21,7 +21,8 @@ func TestBackgroundMeetings(t *testing.T) {
 		{ID: "new minutes", Phase: "closed", OfficialAt: agendatest.CommandTime.Add(-time.Hour)}, {ID: "old minutes", Phase: "closed", OfficialAt: agendatest.CommandTime.Add(-15 * 24 * time.Hour)},
 	}}
 	held := map[string]meeting.Phase{"was closed": meeting.Open, "is closed": meeting.Closed}
-	if got := selectBackgroundMeetingIDs(v, held, agendatest.CommandTime); !slices.Equal(got, []string{"runs", "was closed", "tomorrow", "new minutes"}) {
+	got := selectBackgroundMeetingIDs(v, held, agendatest.CommandTime)
+	if !slices.Equal(got, []string{"runs", "was closed", "tomorrow", "new minutes"}) {
 		t.Errorf("followed: %v", got)
 	}
 	for range 50 {

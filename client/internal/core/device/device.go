@@ -174,10 +174,13 @@ func New(opt Options) *Device {
 	}
 	d.store = cache.Open(opt.CacheDir, opt.CacheBytes)
 	d.deviceCache = d.store.Area()
-	if d.id, d.secretKey = opt.ID, opt.Key; !text.ValidID(d.id) || !text.ValidID(d.secretKey) {
-		d.id, d.secretKey = loadOrCreateDeviceID(d.deviceCache, deviceIDRecordName), loadOrCreateDeviceID(d.deviceCache, deviceKeyRecordName)
+	d.id, d.secretKey = opt.ID, opt.Key
+	if !text.ValidID(d.id) || !text.ValidID(d.secretKey) {
+		d.id = loadOrCreateDeviceID(d.deviceCache, deviceIDRecordName)
+		d.secretKey = loadOrCreateDeviceID(d.deviceCache, deviceKeyRecordName)
 	}
-	d.pageSignIn, d.opt.PageSignIn = opt.PageSignIn, PageSignIn{}
+	d.pageSignIn = opt.PageSignIn
+	d.opt.PageSignIn = PageSignIn{}
 	d.outboxName = instanceOutboxName()
 	d.knownRooms = loadKnownRooms(d.deviceCache)
 	return d

@@ -75,7 +75,10 @@ func (d *Device) resumeCookieLogin(ctx context.Context, target connectionTarget,
 	if me.ID != room.LastUser.ID {
 		room = knownRoom{SharedDevice: d.opt.SharedDevice}
 	}
-	room.ID, room.Name, room.Address, room.LastUser = info.Room, info.Name, target.baseURL, me.Person
+	room.ID = info.Room
+	room.Name = info.Name
+	room.Address = target.baseURL
+	room.LastUser = me.Person
 	room.SharedDevice = me.SharedDevice || room.SharedDevice && me.ID != page.Person
 	if me.ID == page.Person {
 		d.rememberUsage(room)
@@ -95,7 +98,8 @@ func (d *Device) continuePageSignIn(page PageSignIn, hasIdleLock bool) {
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.signIn.idleLock, d.pinResets = lock, page.PINResets
+	d.signIn.idleLock = lock
+	d.pinResets = page.PINResets
 }
 
 // MayStorePicture reports whether a picture of a file's page may be kept outside the cache, which encrypts nothing on a personal
@@ -116,7 +120,9 @@ func (d *Device) MayStorePicture(hash string) (until time.Time, ok bool) {
 func (d *Device) clearSignIn(room knownRoom) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	room.Token, room.UsesCookie, room.cacheKey = "", false, cacheKey{}
+	room.Token = ""
+	room.UsesCookie = false
+	room.cacheKey = cacheKey{}
 	d.rememberRoom(room)
 }
 

@@ -65,7 +65,9 @@ type unlockMethod struct {
 
 // setPIN derives the key and the verifier from a secret that the server has accepted. A one-time code has no verifier.
 func (l *idleLock) setPIN(pin string, now time.Time) {
-	l.key, l.keyUsableFrom, l.reportedDeadline = rand.Text(), now, time.Time{}
+	l.key = rand.Text()
+	l.keyUsableFrom = now
+	l.reportedDeadline = time.Time{}
 	if l.Method.ProviderURL == "" {
 		l.PIN.Salt = cmp.Or(l.PIN.Salt, rand.Text()) // kept, so that all tabs derive the same key
 		l.key, l.PIN.Hash = l.PIN.derive(pin)
@@ -96,8 +98,10 @@ func (d *Device) CheckIdle(hadInput, isPhoneOrTablet bool) (locked bool) {
 	if d.login == nil || d.login.idle.Locked {
 		return false
 	}
-	lock, now := &d.login.idle, d.Now().Round(0) // the wall clock, because the monotonic one stops while a device sleeps
-	policy, me := d.view.Roster.Profile.Policy(), d.view.Roster.People[d.login.room.LastUser.ID]
+	lock := &d.login.idle
+	now := d.Now().Round(0) // the wall clock, because the monotonic one stops while a device sleeps
+	policy := d.view.Roster.Profile.Policy()
+	me := d.view.Roster.People[d.login.room.LastUser.ID]
 	limit := policy.IdleLock
 	if me.IsAdmin() || isPhoneOrTablet {
 		limit = policy.ShortIdleLock
@@ -142,14 +146,17 @@ func (l *idleLock) expireKey(now time.Time, limit time.Duration, hadInput bool) 
 // reportDeadline tells the server when an unlocked device will lock, if the server's deadline is too early. It needs the
 // device's mu to be held.
 func (login *Login) reportDeadline(now time.Time, limit time.Duration) {
-	d, lock, step := login.device, &login.idle, limit/idleReportsPerLimit
+	d := login.device
+	lock := &login.idle
+	step := limit / idleReportsPerLimit
 	deadline := lock.LastInput.Add(limit)
 	gain := deadline.Sub(lock.reportedDeadline).Abs()
 	isDue := d.view.ConnState == session.ConnLive && (gain >= step || gain > 0 && lock.reportedDeadline.Sub(now) < step)
 	if d.closed || lock.isReporting || now.Sub(lock.reportedAt).Abs() < idleReportRetryDelay || !isDue && !login.Session.IsLocked() {
 		return
 	}
-	lock.isReporting, lock.reportedAt = true, now
+	lock.isReporting = true
+	lock.reportedAt = now
 	request := protocol.IdleLockRequest{Seconds: int(deadline.Sub(now)/time.Second) + 1, Key: lock.key}
 	d.wg.Go(func() {
 		err := login.Send(protocol.PostponeIdleLock.With(request).Call)
@@ -161,7 +168,9 @@ func (login *Login) reportDeadline(now time.Time, limit time.Duration) {
 		if !lock.isReporting { // the user unlocked the app again during the request
 			return
 		}
-		if lock.isReporting, lock.isRefused = false, session.IsLocked(err); err == nil {
+		lock.isReporting = false
+		lock.isRefused = session.IsLocked(err)
+		if err == nil {
 			lock.reportedDeadline = deadline
 		}
 	})
@@ -187,7 +196,8 @@ func (d *Device) IdleLock() LockView {
 	if d.login == nil {
 		return LockView{}
 	}
-	user, lock := d.login.room.LastUser, d.login.idle
+	user := d.login.room.LastUser
+	lock := d.login.idle
 	return LockView{user.Name, lock.Method.ProviderURL == "" && (user.IsAdmin() || lock.Method.External), lock.Method.ProviderURL, lock.busy, lock.errorCode}
 }
 
@@ -199,12 +209,15 @@ func (d *Device) Unlock(pin string) {
 	if login == nil || d.closed || !login.idle.Locked || login.idle.busy {
 		return
 	}
-	login.idle.busy, login.idle.errorCode = true, ""
-	lock, online := login.idle, d.view.ConnState == session.ConnLive || login.Session.IsLocked()
+	login.idle.busy = true
+	login.idle.errorCode = ""
+	lock := login.idle
+	online := d.view.ConnState == session.ConnLive || login.Session.IsLocked()
 	d.wg.Go(func() {
 		lock = login.checkPIN(lock, pin, online)
 		d.mu.Lock()
-		if lock.busy = false; d.login == login {
+		lock.busy = false
+		if d.login == login {
 			login.idle = lock
 			login.saveIdleLock()
 		}
@@ -229,7 +242,8 @@ func (login *Login) checkPIN(lock idleLock, pin string, online bool) idleLock {
 	}
 	unlocked := idleLock{PIN: lock.PIN, Method: lock.Method}
 	unlocked.setPIN(pin, login.device.Now())
-	if unlocked.LastInput = login.device.Now(); code == "" || bytes.Equal(unlocked.PIN.Hash, lock.PIN.Hash) {
+	unlocked.LastInput = login.device.Now()
+	if code == "" || bytes.Equal(unlocked.PIN.Hash, lock.PIN.Hash) {
 		return unlocked
 	}
 	lock.errorCode = protocol.CodeWrongPIN
@@ -248,8 +262,11 @@ func (login *Login) NotePINChanged(person meeting.PersonID, pin string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if lock := &login.idle; d.login == login && !lock.Method.External {
-		if lock.PIN = changed.PIN; !lock.Locked {
-			lock.key, lock.keyUsableFrom, lock.reportedDeadline = changed.key, changed.keyUsableFrom, time.Time{}
+		lock.PIN = changed.PIN
+		if !lock.Locked {
+			lock.key = changed.key
+			lock.keyUsableFrom = changed.keyUsableFrom
+			lock.reportedDeadline = time.Time{}
 		}
 		login.saveIdleLock()
 	}

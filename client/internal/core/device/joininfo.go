@@ -18,7 +18,8 @@ type RoomJoinDetails struct {
 // JoinInfo returns the details for joining the current room, or the zero value if nobody is signed in.
 func (d *Device) JoinInfo() (out RoomJoinDetails) {
 	d.mu.Lock()
-	login, elsewhere := d.login, d.view.Address
+	login := d.login
+	elsewhere := d.view.Address
 	d.mu.Unlock()
 	if login == nil {
 		return out
@@ -35,7 +36,8 @@ func (d *Device) JoinInfo() (out RoomJoinDetails) {
 			}
 		}
 	}
-	a.Fingerprint, a.Room = login.room.ServerKeyFingerprint, login.room.ID
+	a.Fingerprint = login.room.ServerKeyFingerprint
+	a.Room = login.room.ID
 	out.URL, out.QRLink = a.URL(), a.JoinURL()
 	if !a.Fingerprint.IsZero() {
 		out.KeyCode = a.Fingerprint.ShortCode()

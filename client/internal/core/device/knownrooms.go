@@ -95,7 +95,8 @@ func (d *Device) saveRoomAddresses(login *Login) {
 	at := login.Session.Server().BaseURL()
 	for i, r := range d.knownRooms {
 		if isSameRoom(r, login.room.ID, login.room.ServerKeyFingerprint) && d.view.ConnState == session.ConnLive && (r.Address != at || r.StandbyAddress != d.view.StandbyAddress) {
-			d.knownRooms[i].Address, d.knownRooms[i].StandbyAddress = at, d.view.StandbyAddress
+			d.knownRooms[i].Address = at
+			d.knownRooms[i].StandbyAddress = d.view.StandbyAddress
 			d.saveRooms()
 		}
 	}

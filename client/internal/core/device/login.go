@@ -22,7 +22,9 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 		server.SetToken(room.Token)
 	}
 	server.SetExpectedPerson(string(room.LastUser.ID))
-	room.UsesCookie, room.SignOutPending, room.ReportedLost = d.opt.HomeURL != "", false, false
+	room.UsesCookie = d.opt.HomeURL != ""
+	room.SignOutPending = false
+	room.ReportedLost = false
 	if !slices.Contains(room.CachedUsers, room.LastUser.ID) {
 		room.CachedUsers = append(slices.Clone(room.CachedUsers), room.LastUser.ID)
 	}
@@ -53,7 +55,8 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 		login.saveIdleLock()
 	}
 	d.signIn.cancelPendingRequest()
-	d.signIn, d.pageSignIn = signInState{}, PageSignIn{}
+	d.signIn = signInState{}
+	d.pageSignIn = PageSignIn{}
 	d.rememberRoom(room)
 	d.login = login
 	// The new session may call its callbacks right away. These callbacks block until this function releases d.mu.
@@ -164,7 +167,8 @@ const subscribeWindowAfterOfficialStep = 14 * 24 * time.Hour
 // hooks.
 func (d *Device) updateSubscriptionsAndRunHooks() {
 	d.mu.Lock()
-	login, v := d.login, d.view
+	login := d.login
+	v := d.view
 	d.mu.Unlock()
 	if login == nil {
 		return

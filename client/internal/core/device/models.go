@@ -85,10 +85,13 @@ func (p PersonRow) Person() roster.Person {
 	out := roster.Person{ID: p.ID, Kind: roster.KindPerson, Name: p.Name, Honorific: p.Honorific, Position: p.Position, Unit: p.Unit,
 		Order: p.Precedence, Admin: p.IsAdmin, Roles: p.Roles}
 	if p.IsProjector {
-		out.Kind, out.Admin, out.Roles = roster.KindProjector, false, ""
+		out.Kind = roster.KindProjector
+		out.Admin = false
+		out.Roles = ""
 	}
 	if p.IsOutsider {
-		out.Kind, out.Until = roster.KindOutsider, p.Until
+		out.Kind = roster.KindOutsider
+		out.Until = p.Until
 	}
 	return out
 }

@@ -48,14 +48,20 @@ func (d *Device) switchRoom(login *Login, target protocol.OtherRoom, meetingID s
 	d.mu.Lock()
 	room, _ := d.findKnownRoom(target.ID, key)
 	d.mu.Unlock()
-	room.ID, room.Name, room.Address, room.ServerKeyFingerprint = target.ID, target.Name, base, key
-	room.Token, room.SharedDevice, room.cacheKey = from.Token(), login.room.SharedDevice, login.room.cacheKey
+	room.ID = target.ID
+	room.Name = target.Name
+	room.Address = base
+	room.ServerKeyFingerprint = key
+	room.Token = from.Token()
+	room.SharedDevice = login.room.SharedDevice
+	room.cacheKey = login.room.cacheKey
 	// A meeting that is already cached can be opened even if the target room is unreachable.
 	if me := login.room.LastUser.ID; room.LastUser.ID != me || !session.IsMeetingCached(d.userCacheNamespace(room, me), meetingID) {
 		ctx, cancel := context.WithTimeout(login.Context, probeTimeout)
 		defer cancel()
 		me, err := session.Fetch(ctx, server, protocol.GetMe.At())
-		if room.LastUser = me.Person; session.IsLocked(err) { // that room asks for the PIN
+		room.LastUser = me.Person
+		if session.IsLocked(err) { // that room asks for the PIN
 			room.LastUser = login.room.LastUser.WithRoles()
 		} else if err != nil {
 			return err
@@ -124,7 +130,8 @@ func (d *Device) wipeSiblingRooms(room knownRoom, token string) (err error) {
 		if !near || isSameRoom(r, room.ID, room.ServerKeyFingerprint) {
 			continue
 		}
-		if others = append(others, r); r.LastUser.ID == room.LastUser.ID {
+		others = append(others, r)
+		if r.LastUser.ID == room.LastUser.ID {
 			d.knownRooms[i].Token = ""
 		}
 	}

@@ -58,7 +58,8 @@ func (d *Device) discoveryLoop() {
 // switchToNewRoomAddress points a disconnected session to the room's newly discovered address.
 func (d *Device) switchToNewRoomAddress() {
 	d.mu.Lock()
-	login, connState := d.login, d.view.ConnState
+	login := d.login
+	connState := d.view.ConnState
 	d.mu.Unlock()
 	if login == nil || login.Session == nil || connState == session.ConnLive || d.roomFinder == nil {
 		return
@@ -76,7 +77,8 @@ func (d *Device) switchToNewRoomAddress() {
 // discovery may not find the standby, because many networks block multicast.
 func (d *Device) tryStandbyServer() {
 	d.mu.Lock()
-	login, connState := d.login, d.view.ConnState
+	login := d.login
+	connState := d.view.ConnState
 	var at string
 	if login != nil {
 		r, _ := d.findKnownRoom(login.room.ID, login.room.ServerKeyFingerprint)
@@ -88,7 +90,8 @@ func (d *Device) tryStandbyServer() {
 	}
 	ctx, cancel := context.WithTimeout(d.ctx, probeTimeout)
 	defer cancel()
-	server, other := login.Session.Server(), "https://"+at
+	server := login.Session.Server()
+	other := "https://" + at
 	if server.BaseURL() != other && session.VerifyServerIdentity(ctx, other, login.room.ServerKeyFingerprint, login.room.ID) == nil {
 		server.SetBaseURL(other)
 		login.Session.CheckConnection()
@@ -163,7 +166,8 @@ func (d *Device) Rooms() RoomsView {
 		listed[key] = true
 		row := RoomRow{Key: key, Name: r.Name, Address: r.Addr.String(), Status: roomStatusByDiscoveryStatus[r.Status], FoundOnNetwork: true}
 		if k, ok := d.findKnownRoom(r.ID, r.Fingerprint); ok {
-			row.Remembered, row.LastUserName = true, lastUserName(k)
+			row.Remembered = true
+			row.LastUserName = lastUserName(k)
 		} else {
 			row.KeyMismatch = slices.ContainsFunc(d.knownRooms, func(k knownRoom) bool { return k.ID == r.ID || k.Address == roomURL(r) })
 		}
@@ -207,7 +211,9 @@ func (d *Device) ChooseRoom(rowKey string) {
 	if d.roomFinder != nil {
 		for _, r := range d.roomFinder.Rooms() {
 			if roomRowKey(r.ID, r.Fingerprint) == rowKey {
-				t.baseURL, t.id, t.keyFingerprint = roomURL(r), r.ID, r.Fingerprint
+				t.baseURL = roomURL(r)
+				t.id = r.ID
+				t.keyFingerprint = r.Fingerprint
 			}
 		}
 	}
@@ -244,7 +250,10 @@ func (d *Device) JoinRoomAtAddress(text string) error {
 		// different server responds at the address.
 		if r.Address == t.baseURL && (t.keyFingerprint.IsZero() || t.keyFingerprint.Equal(r.ServerKeyFingerprint)) || t.keyTrusted && t.keyFingerprint.Equal(r.ServerKeyFingerprint) && (t.id == "" || t.id == r.ID) {
 			r.Address = t.baseURL
-			t.id, t.keyFingerprint, t.keyTrusted, t.room = r.ID, r.ServerKeyFingerprint, true, r
+			t.id = r.ID
+			t.keyFingerprint = r.ServerKeyFingerprint
+			t.keyTrusted = true
+			t.room = r
 			break
 		}
 	}

@@ -138,7 +138,8 @@ func TestProfileChangesAfterAdministratorSetsUpTOTP(t *testing.T) { // [G30] [G3
 
 // signInAtLevel2 signs the chair in by name, and changes the PIN to 493817.
 func signInAtLevel2(t *testing.T, r *servertest.Room, dir string) *securedDevice {
-	if err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetProfile{Profile: security.Level2}); err != nil {
+	err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetProfile{Profile: security.Level2})
+	if err != nil {
 		t.Fatal(err)
 	}
 	d := joinSecuredRoom(t, r, dir)
@@ -153,7 +154,8 @@ func signInAtLevel2(t *testing.T, r *servertest.Room, dir string) *securedDevice
 }
 
 func TestIdleLockSurvivesRestartAndOpensOffline(t *testing.T) { // [G33] [G35]
-	r, dir := servertest.New(t), t.TempDir()
+	r := servertest.New(t)
+	dir := t.TempDir()
 	d := signInAtLevel2(t, r, dir)
 	if d.locksAfter(14, true, false) || d.locksAfter(14, false, false) || !d.locksAfter(1, true, false) {
 		t.Fatal("a computer must lock 15 minutes after the last input")
@@ -187,11 +189,13 @@ func TestNoIdleLockDuringSitting(t *testing.T) { // [G35]
 		d.view.MeetingList = []protocol.MeetingSummary{{Phase: string(phase)}}
 	}
 	for _, phase := range []meeting.Phase{meeting.Open, meeting.Paused} {
-		if setPhase(phase); d.locksAfter(90, false, true) {
+		setPhase(phase)
+		if d.locksAfter(90, false, true) {
 			t.Fatalf("locked in phase %s", phase)
 		}
 	}
-	if setPhase(meeting.Closed); d.locksAfter(4, false, true) || !d.locksAfter(1, false, true) {
+	setPhase(meeting.Closed)
+	if d.locksAfter(4, false, true) || !d.locksAfter(1, false, true) {
 		t.Error("a tablet must lock 5 minutes after the sitting")
 	}
 }
@@ -236,7 +240,8 @@ func TestLockedAppLosesItsSessionUntilItIsUnlockedOffline(t *testing.T) { // [G3
 }
 
 func TestAppWithoutKeyAsksForThePINWhenTheServerHasLocked(t *testing.T) { // [G35]
-	r, dir := servertest.New(t), t.TempDir()
+	r := servertest.New(t)
+	dir := t.TempDir()
 	d := signInAtLevel2(t, r, dir)
 	d.Close()
 	r.AdvanceClock(time.Hour) // but not the device's clock
@@ -245,7 +250,8 @@ func TestAppWithoutKeyAsksForThePINWhenTheServerHasLocked(t *testing.T) { // [G3
 		return d.CurrentLogin() != nil && d.CurrentLogin().Session.IsLocked() && len(d.SessionView().Roster.People) > 0
 	})
 	d.CheckIdle(true, true)
-	if d.waitForReport(); !d.CheckIdle(true, true) {
+	d.waitForReport()
+	if !d.CheckIdle(true, true) {
 		t.Fatal("the app stays open, but cannot connect")
 	}
 	d.unlock("493817", "")
@@ -253,12 +259,14 @@ func TestAppWithoutKeyAsksForThePINWhenTheServerHasLocked(t *testing.T) { // [G3
 }
 
 func TestAppAsksForThePINIfTheProfileChangedWhileItWasOff(t *testing.T) { // [G35]
-	r, dir := servertest.New(t), t.TempDir()
+	r := servertest.New(t)
+	dir := t.TempDir()
 	d := joinSecuredRoom(t, r, dir)
 	d.SignInAs(servertest.Chair, servertest.PIN, false)
 	d.waitForProfile(security.Standard)
 	d.Close()
-	if err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetProfile{Profile: security.Level2}); err != nil {
+	err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetProfile{Profile: security.Level2})
+	if err != nil {
 		t.Fatal(err)
 	}
 	r.AdvanceClock(time.Hour)
@@ -281,7 +289,8 @@ func TestSittingThatEndedDuringSleepDoesNotUnlock(t *testing.T) { // [G35]
 	d.view.MeetingList = []protocol.MeetingSummary{{Phase: string(meeting.Open)}}
 	d.mu.Unlock()
 	d.locksAfter(60, true, true)
-	if d.waitForReport(); d.Stage() != StageLocked && !d.CheckIdle(true, true) {
+	d.waitForReport()
+	if d.Stage() != StageLocked && !d.CheckIdle(true, true) {
 		t.Error("whoever wakes the device gets the session")
 	}
 }

@@ -107,7 +107,8 @@ func (d *Device) loadRoomInfo(ctx context.Context, t connectionTarget, server *s
 	}
 	if err == nil && d.opt.HomeURL != "" {
 		var resumed bool
-		if resumed, err = d.resumeCookieLogin(ctx, t, server, info); resumed {
+		resumed, err = d.resumeCookieLogin(ctx, t, server, info)
+		if resumed {
 			return
 		}
 	}
@@ -132,7 +133,10 @@ func (d *Device) loadRoomInfo(ctx context.Context, t connectionTarget, server *s
 		room = knownRoom{ID: info.Room, ServerKeyFingerprint: key}
 	}
 	room.Name, room.Address = info.Name, t.baseURL
-	e.roomInfoReceived, e.info, e.room, e.needsServerKeyConfirmation = true, info, room, !known && !t.keyTrusted
+	e.roomInfoReceived = true
+	e.info = info
+	e.room = room
+	e.needsServerKeyConfirmation = !known && !t.keyTrusted
 	if !e.needsServerKeyConfirmation {
 		d.rememberRoom(room)
 	}
@@ -165,7 +169,9 @@ func (d *Device) SignIn() SignInView {
 	e := d.signIn
 	out := SignInView{RoomName: e.info.Name, IsFirstVisit: e.needsServerKeyConfirmation, Busy: e.busy, ErrorCode: e.errorCode, RetryAllowedAt: e.retryAllowedAt, Usage: d.usage()}
 	out.Identity = e.info.Identity
-	out.NamesHidden, out.Step, out.SetsProfile = e.info.NamesHidden, e.step, e.profileChange.by != ""
+	out.NamesHidden = e.info.NamesHidden
+	out.Step = e.step
+	out.SetsProfile = e.profileChange.by != ""
 	if !e.room.ServerKeyFingerprint.IsZero() {
 		out.KeyCode = e.room.ServerKeyFingerprint.ShortCode()
 	}
@@ -222,11 +228,14 @@ func (d *Device) startSignIn(login protocol.SignInRequest, sharedDevice bool) {
 	if d.closed || !e.roomInfoReceived || e.needsServerKeyConfirmation || e.busy {
 		return
 	}
-	e.busy, e.errorCode, e.retryAllowedAt = true, "", time.Time{}
+	e.busy = true
+	e.errorCode = ""
+	e.retryAllowedAt = time.Time{}
 	server := e.server
 	ctx, cancel := context.WithCancel(d.ctx)
 	e.cancel = cancel
-	login.Device, login.DeviceKey = protocol.Device{ID: d.id, Name: d.opt.DeviceName, Shared: sharedDevice}, d.secretKey
+	login.Device = protocol.Device{ID: d.id, Name: d.opt.DeviceName, Shared: sharedDevice}
+	login.DeviceKey = d.secretKey
 	login.SecondFactor = e.profileChange.by != ""
 	e.request = login
 	d.wg.Go(func() {
@@ -255,20 +264,26 @@ func (d *Device) performSignIn(ctx context.Context, server *session.Server, logi
 		return
 	}
 	room := e.room
-	room.LastUser, room.Token, room.SharedDevice = got.Person, got.Token, login.Device.Shared
-	room.cacheKey, d.pinResets = key, got.PINResets
+	room.LastUser = got.Person
+	room.Token = got.Token
+	room.SharedDevice = login.Device.Shared
+	room.cacheKey = key
+	d.pinResets = got.PINResets
 	// A server that was restored from a backup has lost the key, and needs the notes in the cache.
-	if record, ok := loadCacheKeyRecord(d.userCacheNamespace(room, got.Person.ID)); ok && !record.matches(key.secret[:]) && record.matches(d.keyOfEndedSignIn.secret[:]) {
+	record, ok := loadCacheKeyRecord(d.userCacheNamespace(room, got.Person.ID))
+	if ok && !record.matches(key.secret[:]) && record.matches(d.keyOfEndedSignIn.secret[:]) {
 		room.cacheKey = d.keyOfEndedSignIn
 	}
-	change, hasIdleLock := e.profileChange, e.info.Profile.Policy().IdleLock > 0 || login.SecondFactor
+	change := e.profileChange
+	hasIdleLock := e.info.Profile.Policy().IdleLock > 0 || login.SecondFactor
 	lock := &idleLock{Method: unlockMethod{External: login.External}}
 	if login.External {
 		lock.Method.ProviderURL = e.info.Identity.URL
 	}
 	finish := func() {
 		d.applyProfileChange(server, change, got.Person.ID)
-		if lock.LastInput = d.Now(); hasIdleLock {
+		lock.LastInput = d.Now()
+		if hasIdleLock {
 			lock.setPIN(cmp.Or(login.NewPIN, login.PIN), d.Now())
 		}
 		d.mu.Lock()
@@ -278,7 +293,9 @@ func (d *Device) performSignIn(ctx context.Context, server *session.Server, logi
 		d.startLogin(room, server)
 	}
 	if len(got.RecoveryCodes) > 0 {
-		e.busy, e.finish, e.step = false, finish, SignInStep{StepRecoveryCodes, strings.Join(got.RecoveryCodes, "\n")}
+		e.busy = false
+		e.finish = finish
+		e.step = SignInStep{StepRecoveryCodes, strings.Join(got.RecoveryCodes, "\n")}
 		finish = d.MarkChanged
 	}
 	d.mu.Unlock()
@@ -322,7 +339,8 @@ func (d *Device) SignOut() {
 		d.PostNotice(UserNotice{ErrorCode: session.CodeOther})
 	}
 	room := login.room
-	room.Token, room.SignOutPending = "", d.opt.HomeURL != ""
+	room.Token = ""
+	room.SignOutPending = d.opt.HomeURL != ""
 	d.clearSignIn(room)
 	d.sendSignOut(login, room)
 	d.beginSignIn(connectionTarget{rowKey: roomRowKey(room.ID, room.ServerKeyFingerprint), baseURL: room.Address, id: room.ID, keyFingerprint: room.ServerKeyFingerprint, keyTrusted: true, room: room}, "")

@@ -38,7 +38,8 @@ func TestSignInListShowsNewPeople(t *testing.T) {
 		<-changed
 	}
 	before := len(d.SignIn().People)
-	if err := desk.Send(t.Context(), protocol.AddPerson.With(protocol.CreatePersonRequest{Person: roster.Person{ID: "p-ho-minh", Name: "Hồ Minh", Kind: roster.KindPerson}, PIN: "735905"}).Call, nil); err != nil {
+	err = desk.Send(t.Context(), protocol.AddPerson.With(protocol.CreatePersonRequest{Person: roster.Person{ID: "p-ho-minh", Name: "Hồ Minh", Kind: roster.KindPerson}, PIN: "735905"}).Call, nil)
+	if err != nil {
 		t.Fatal(err)
 	}
 	d.mu.Lock()
@@ -59,7 +60,8 @@ func TestOfficeSignInIsNotAPINSignIn(t *testing.T) { // [G20]
 	desk := session.NewServer(r.URL, keypin.New(r.Fingerprint))
 	desk.SetToken(r.SignIn(servertest.Secretary))
 	settings := protocol.IdentitySettings{LDAP: protocol.LDAPSettings{URL: "ldaps://127.0.0.1:1", User: "reader", Password: "secret", BaseDN: "DC=test"}}
-	if state, err := session.Fetch(t.Context(), desk, protocol.SaveIdentitySettings.With(settings)); err != nil || state.LDAPCheck.Problem != protocol.IdentityUnreachable {
+	state, err := session.Fetch(t.Context(), desk, protocol.SaveIdentitySettings.With(settings))
+	if err != nil || state.LDAPCheck.Problem != protocol.IdentityUnreachable {
 		t.Fatalf("%+v, %v", state, err)
 	}
 	d := New(Options{FindRooms: func(discovery.RoomProbeFunc) RoomFinder { return nil }})

@@ -25,14 +25,16 @@ const StepRecoveryCodes = "recovery_codes"
 
 // recordRefusal stores the outcome of a sign-in that started no session.
 func (e *signInState) recordRefusal(err error, now time.Time) {
-	e.busy, e.errorCode = false, ErrorCode(err)
+	e.busy = false
+	e.errorCode = ErrorCode(err)
 	var p *session.Error
 	if !errors.As(err, &p) {
 		return
 	}
 	switch p.Code {
 	case protocol.CodeDevicePending, protocol.CodeNewPINRequired, protocol.CodeNewPasswordRequired, protocol.CodeTOTPSetup, protocol.CodeTOTPRequired:
-		e.errorCode, e.step = "", SignInStep{p.Code, p.Detail}
+		e.errorCode = ""
+		e.step = SignInStep{p.Code, p.Detail}
 	case protocol.CodeWrongPIN, protocol.CodeAccountLocked:
 		e.step = SignInStep{}
 	}
@@ -51,7 +53,8 @@ func (e *signInState) recordRefusal(err error, now time.Time) {
 func (d *Device) ContinueSignIn(value string) {
 	d.mu.Lock()
 	e := &d.signIn
-	kind, request := e.step.Kind, e.request
+	kind := e.step.Kind
+	request := e.request
 	if kind == StepRecoveryCodes && !e.busy && !d.closed {
 		e.busy = true
 		d.wg.Go(e.finish)
@@ -73,7 +76,9 @@ func (d *Device) ContinueSignIn(value string) {
 func (d *Device) CancelSignInStep() {
 	d.mu.Lock()
 	if e := &d.signIn; !e.busy && e.step.Kind != StepRecoveryCodes {
-		e.step, e.request, e.errorCode = SignInStep{}, protocol.SignInRequest{}, ""
+		e.step = SignInStep{}
+		e.request = protocol.SignInRequest{}
+		e.errorCode = ""
 	}
 	d.mu.Unlock()
 	d.MarkChanged()

@@ -55,11 +55,13 @@ func claimOutbox(ctx context.Context, name string, wait bool) (acquired bool) {
 			acquired = true
 		}
 	}()
-	options, late := map[string]any{"ifAvailable": true}, time.After(outboxLockTimeout)
+	options := map[string]any{"ifAvailable": true}
+	late := time.After(outboxLockTimeout)
 	if wait {
 		abort := js.Global().Get("AbortController").New()
 		defer abort.Call("abort")
-		options, late = map[string]any{"signal": abort.Get("signal")}, nil
+		options = map[string]any{"signal": abort.Get("signal")}
+		late = nil
 	}
 	refused := requestLock(locks, name, options, mine)
 	select {

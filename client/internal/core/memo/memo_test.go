@@ -15,7 +15,8 @@ func TestBuildsOncePerInputAndKey(t *testing.T) {
 		t.Errorf("a new input gives %d", *got)
 	}
 	table.Clear()
-	if length.Get(&table, "b", nil); table.Builds()["length"] != 4 || len(table.entries) != 1 {
+	length.Get(&table, "b", nil)
+	if table.Builds()["length"] != 4 || len(table.entries) != 1 {
 		t.Errorf("%v builds, %d entries", table.Builds(), len(table.entries))
 	}
 }
@@ -24,7 +25,8 @@ var clearing = New("clearing", func(t *Table) bool { t.Clear(); return true })
 
 func TestResultBuiltDuringClearIsNotKept(t *testing.T) {
 	var table Table
-	if clearing.Get(&table, "a", &table); len(table.entries) != 0 {
+	clearing.Get(&table, "a", &table)
+	if len(table.entries) != 0 {
 		t.Error("the table still refers to an input from before Clear")
 	}
 }

@@ -35,13 +35,16 @@ func (s *Session) ReportOpened(r DocumentRef) {
 // ReportPrinted is like ReportOpened, for a file that the user sent to a printer.
 func (s *Session) ReportPrinted(name string, file []byte) {
 	const maxNameRunes = 200
-	hash, runes := sha256.Sum256(file), []rune(name)
+	hash := sha256.Sum256(file)
+	runes := []rune(name)
 	s.saveActivity(protocol.DocumentActivity{Action: protocol.AuditPrinted, Hash: hex.EncodeToString(hash[:]), Name: string(runes[:min(len(runes), maxNameRunes)])})
 }
 
 func (s *Session) saveActivity(a protocol.DocumentActivity) {
-	a.ID, a.At = rand.Text(), s.opt.Now()
-	record, withoutName := ActivityRecordPrefix+a.ID, a
+	a.ID = rand.Text()
+	a.At = s.opt.Now()
+	record := ActivityRecordPrefix + a.ID
+	withoutName := a
 	withoutName.Name = ""
 	data, err := json.Marshal(withoutName)
 	if err == nil && a.Name != "" {
@@ -80,10 +83,12 @@ func (s *Session) sendActivities() time.Duration {
 	for {
 		names := s.opt.UserCache.RecordNames(ActivityRecordPrefix)
 		s.mu.Lock()
-		batch, isLive := slices.Clone(s.unsavedActivities[:min(len(s.unsavedActivities), protocol.MaxDocumentActivities)]), s.replica.IsReady()
+		batch := slices.Clone(s.unsavedActivities[:min(len(s.unsavedActivities), protocol.MaxDocumentActivities)])
+		isLive := s.replica.IsReady()
 		s.mu.Unlock()
 		unsavedCount := len(batch)
-		if names = names[:min(len(names), protocol.MaxDocumentActivities-unsavedCount)]; len(names)+unsavedCount == 0 {
+		names = names[:min(len(names), protocol.MaxDocumentActivities-unsavedCount)]
+		if len(names)+unsavedCount == 0 {
 			return 0
 		}
 		if !isLive {

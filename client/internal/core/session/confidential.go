@@ -164,7 +164,8 @@ func (s *Session) withholdDocument(r DocumentRef) {
 
 func (s *Session) setWithheld(r DocumentRef, isWithheld bool) {
 	s.update(func(*followUpActions) {
-		if s.withheldDocuments = copyMapWithEntry(s.withheldDocuments, r, true); !isWithheld {
+		s.withheldDocuments = copyMapWithEntry(s.withheldDocuments, r, true)
+		if !isWithheld {
 			delete(s.withheldDocuments, r)
 			s.documentDownloads.removeDocument(r.Hash)
 		}

@@ -83,7 +83,8 @@ func TestBlockEndsAfterAnUnansweredCheck(t *testing.T) { // [A23]
 
 func TestFailedDeletionOfBlockedFileIsRetried(t *testing.T) { // [A23]
 	synctest.Test(t, func(t *testing.T) {
-		f, dir := newFakeServer(1), t.TempDir()
+		f := newFakeServer(1)
+		dir := t.TempDir()
 		s, ref := startWithStoredDocument(t, f, dir)
 		part, allow := preventDeletion(t, dir)
 		f.configure(func() { f.infoErrorCode = string(meeting.ConfidentialElsewhere) })
@@ -108,7 +109,8 @@ func TestRecallIsNotConfirmedWhileAPartRemains(t *testing.T) {
 	for name, isPrunedFirst := range map[string]bool{"meeting list only": false, "new rules arrive first": true} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				f, dir := newFakeServer(1), t.TempDir()
+				f := newFakeServer(1)
+				dir := t.TempDir()
 				s, ref := startWithStoredDocument(t, f, dir)
 				_, allow := preventDeletion(t, dir)
 				if isPrunedFirst {
@@ -141,7 +143,10 @@ func TestRecallDoesNotWaitForChecksOfBlockedDocuments(t *testing.T) {
 		f.configure(func() { f.infoErrorCode = string(meeting.ConfidentialElsewhere) })
 		s.CheckRules(t.Context(), ref)
 		time.Sleep(time.Minute)
-		f.configure(func() { f.recalledHashes, f.requestedPaths = []string{fakeHash(2)}, nil })
+		f.configure(func() {
+			f.recalledHashes = []string{fakeHash(2)}
+			f.requestedPaths = nil
+		})
 		s.RefreshMeetingList()
 		time.Sleep(time.Minute)
 		if got := f.requestedDocumentPaths(); !slices.Equal(got, []string{"recall", "info"}) {

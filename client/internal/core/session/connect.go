@@ -74,7 +74,8 @@ func (s *Session) connectLoop() {
 		if errors.Is(err, replica.ErrProtocol) {
 			// The connection has failed repeatedly, and invalid cached state may be the cause. Discard all state except
 			// the pending commands.
-			if broken++; broken >= 3 {
+			broken++
+			if broken >= 3 {
 				s.resetReplica()
 				broken = 0
 			}
@@ -198,7 +199,8 @@ func (s *Session) NoteUnlocked() {
 // stopReconnecting stops automatic reconnection until CheckConnection is called.
 func (s *Session) stopReconnecting(e *Error) {
 	s.mu.Lock()
-	s.connState, s.sessionEndReason = ConnEnded, e
+	s.connState = ConnEnded
+	s.sessionEndReason = e
 	s.rebuildView()
 	s.mu.Unlock()
 	s.notifyChanged()
@@ -206,7 +208,8 @@ func (s *Session) stopReconnecting(e *Error) {
 
 func (s *Session) allowReconnecting() {
 	s.mu.Lock()
-	s.connState, s.sessionEndReason = ConnOffline, nil
+	s.connState = ConnOffline
+	s.sessionEndReason = nil
 	s.rebuildView()
 	s.mu.Unlock()
 	s.notifyChanged()
@@ -246,7 +249,8 @@ func (s *Session) connectAndServe() (accepted bool, err error) {
 		socket.Close()
 		return false, errOrphanedOutboxPending
 	}
-	s.conn, s.isLocked = c, false
+	s.conn = c
+	s.isLocked = false
 	for _, m := range s.replica.HandleConnected(s.opt.Now()) {
 		c.queue = append(c.queue, queuedMessage{message: m})
 	}
@@ -296,7 +300,8 @@ func (s *Session) readOneMessage(c *serverConnection) error {
 		got, err = s.replica.Receive(s.opt.Now(), m)
 		e.add(got)
 		if err == nil && m.Type == protocol.TypeWelcome {
-			s.address, s.standbyAddress = m.Address, m.StandbyAddress
+			s.address = m.Address
+			s.standbyAddress = m.StandbyAddress
 			s.documentDownloads.resetPrefetchAttempts() // parts that failed earlier may be available now
 			s.resumeRecognitionPolling()
 			trySignal(s.wakeMeetingListLoop)

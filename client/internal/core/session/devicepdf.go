@@ -94,7 +94,8 @@ func (s *Session) missingChunkCount(r DocumentRef, v meeting.Version) (missing i
 func (s *Session) RenderPage(ctx context.Context, r DocumentRef, request pdfrender.Request) (pdfrender.Bitmap, error) {
 	s.mu.Lock()
 	v, ok := s.renderableVersion(r)
-	failed, online := s.documentDownloads.failedPDFs[r.Hash], s.connState == ConnLive
+	failed := s.documentDownloads.failedPDFs[r.Hash]
+	online := s.connState == ConnLive
 	s.mu.Unlock()
 	switch {
 	case !ok:
@@ -211,7 +212,8 @@ func (s *Session) pdfProgress(r DocumentRef, wasComplete bool) int {
 	if wasComplete {
 		return v.Pages
 	}
-	count, missing := pdfChunkCount(v.Bytes), s.missingChunkCount(r, v)
+	count := pdfChunkCount(v.Bytes)
+	missing := s.missingChunkCount(r, v)
 	if missing == 0 && s.opt.PDFEngine.State() == pdfrender.Ready && s.isDocumentPartCached(pdfCheckPart(r)) {
 		return v.Pages
 	}
@@ -224,7 +226,8 @@ func (s *Session) deleteRestrictedPDFs() {
 	if s.opt.PDFEngine == nil {
 		return
 	}
-	sizeByHash, unrestricted := map[string]int64{}, map[string]bool{}
+	sizeByHash := map[string]int64{}
+	unrestricted := map[string]bool{}
 	s.mu.Lock()
 	for id := range s.knownMeetingIDs {
 		m, _ := s.replica.ConfirmedMeeting(id)

@@ -63,7 +63,10 @@ func (e *fakeEngine) open(doc pdfrender.Document, result *error) error {
 	if !bytes.Equal(data, fakePDF(doc.SizeBytes)) {
 		return pdfrender.ErrFailed
 	}
-	e.configure(func() { e.hasOpenDocument, err = true, *result })
+	e.configure(func() {
+		e.hasOpenDocument = true
+		err = *result
+	})
 	return err
 }
 
@@ -120,7 +123,9 @@ var bothPageImages = []string{"1?width=1600", "2?width=1600"}
 
 func TestPDFIsDownloadedOnceAndRenderedOffline(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f, area, engine := newServerWithPDF(testPDFBytes), cache.NewMemory(8<<20).Area("a"), newFakeEngine(pdfrender.Ready)
+		f := newServerWithPDF(testPDFBytes)
+		area := cache.NewMemory(8 << 20).Area("a")
+		engine := newFakeEngine(pdfrender.Ready)
 		s := startWithEngine(t, f, area, engine)
 		if err := renderFirstPage(s); err != nil || !isComplete(s) {
 			t.Fatalf("render: %v; progress %v", err, s.View().DownloadProgressByHash)
@@ -157,13 +162,16 @@ func TestPageImagesReplacePDF(t *testing.T) {
 		"restricted":       {100, func(f *fakeServer, _ *fakeEngine) { f.restrictPDF() }, 0},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			f, engine := newServerWithPDF(c.size), newFakeEngine(pdfrender.Ready)
+			f := newServerWithPDF(c.size)
+			engine := newFakeEngine(pdfrender.Ready)
 			c.prepare(f, engine)
 			s := startWithEngine(t, f, cache.NewMemory(8<<20).Area("a"), engine)
 			if err := renderFirstPage(s); !errors.Is(err, pdfrender.ErrUnavailable) {
 				t.Errorf("%s: render: %v", name, err)
 			}
-			if images, sent := f.requestedImages(), f.sentPDFBytes(); !slices.Equal(images, bothPageImages) || sent != c.wantBytes || !isComplete(s) {
+			images := f.requestedImages()
+			sent := f.sentPDFBytes()
+			if !slices.Equal(images, bothPageImages) || sent != c.wantBytes || !isComplete(s) {
 				t.Errorf("%s: fetched the images %v and %d bytes of the PDF; complete: %t", name, images, sent, isComplete(s))
 			}
 		})
@@ -182,7 +190,8 @@ func (f *fakeServer) sentPDFBytes() (n int64) {
 
 func TestPageImagesAreFetchedAfterRenderingFails(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f, engine := newServerWithPDF(100), newFakeEngine(pdfrender.Ready)
+		f := newServerWithPDF(100)
+		engine := newFakeEngine(pdfrender.Ready)
 		engine.renderErr = pdfrender.ErrFailed
 		s := startWithEngine(t, f, cache.NewMemory(8<<20).Area("a"), engine)
 		if err := renderFirstPage(s); !errors.Is(err, pdfrender.ErrFailed) {
@@ -197,7 +206,9 @@ func TestPageImagesAreFetchedAfterRenderingFails(t *testing.T) {
 
 func TestPDFIsDeletedWhenItemBecomesRestricted(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f, area, engine := newServerWithPDF(testPDFBytes), cache.NewMemory(8<<20).Area("a"), newFakeEngine(pdfrender.Ready)
+		f := newServerWithPDF(testPDFBytes)
+		area := cache.NewMemory(8 << 20).Area("a")
+		engine := newFakeEngine(pdfrender.Ready)
 		s := startWithEngine(t, f, area, engine)
 		if !area.HasDocumentPart(pdfRef.Hash, "f4") {
 			t.Fatal("the PDF is not cached")
@@ -214,7 +225,8 @@ func TestPDFIsDeletedWhenItemBecomesRestricted(t *testing.T) {
 func TestDocumentIsIncompleteUntilEngineHasLoaded(t *testing.T) {
 	for state, wantImages := range map[pdfrender.State][]string{pdfrender.Ready: nil, pdfrender.Unsupported: bothPageImages} {
 		synctest.Test(t, func(t *testing.T) {
-			f, engine := newServerWithPDF(100), newFakeEngine(pdfrender.Loading)
+			f := newServerWithPDF(100)
+			engine := newFakeEngine(pdfrender.Loading)
 			s := startWithEngine(t, f, cache.NewMemory(8<<20).Area("a"), engine)
 			if err := renderFirstPage(s); !errors.Is(err, pdfrender.ErrUnavailable) || isComplete(s) {
 				t.Errorf("while loading: %v; complete: %t", err, isComplete(s))
@@ -230,8 +242,10 @@ func TestDocumentIsIncompleteUntilEngineHasLoaded(t *testing.T) {
 
 func TestMissingFontDelaysPDFWithoutFailingIt(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f, engine := newServerWithPDF(100), newFakeEngine(pdfrender.Ready)
-		engine.checkErr, engine.renderErr = pdfrender.ErrUnavailable, pdfrender.ErrUnavailable
+		f := newServerWithPDF(100)
+		engine := newFakeEngine(pdfrender.Ready)
+		engine.checkErr = pdfrender.ErrUnavailable
+		engine.renderErr = pdfrender.ErrUnavailable
 		s := startWithEngine(t, f, cache.NewMemory(8<<20).Area("a"), engine)
 		if err := renderFirstPage(s); !errors.Is(err, pdfrender.ErrUnavailable) || isComplete(s) {
 			t.Errorf("without the font: %v; complete: %t", err, isComplete(s))
@@ -246,7 +260,8 @@ func TestMissingFontDelaysPDFWithoutFailingIt(t *testing.T) {
 
 func TestPresentedPageIsFetchedBeforeLargePDF(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f, chair := newServerWithPDF(testPDFBytes), meeting.Actor{Person: testUser}
+		f := newServerWithPDF(testPDFBytes)
+		chair := meeting.Actor{Person: testUser}
 		for _, c := range []meeting.Command{
 			meeting.OpenSitting{}, meeting.SetItemState{Item: pdfRef.Item, To: meeting.Running}, meeting.GivePresenter{Item: pdfRef.Item, To: testUser},
 			meeting.ShowPage{Item: pdfRef.Item, PageRef: meeting.PageRef{Document: "doc", Page: 2}},
@@ -254,13 +269,16 @@ func TestPresentedPageIsFetchedBeforeLargePDF(t *testing.T) {
 			f.execute(chair, c)
 		}
 		s := startWithEngine(t, f, cache.NewMemory(8<<20).Area("a"), newFakeEngine(pdfrender.Ready))
-		if err := s.Submit(testMeetingID, meeting.ShowPage{Item: pdfRef.Item, PageRef: meeting.PageRef{Document: "doc", Page: 1}}); err != nil {
+		err := s.Submit(testMeetingID, meeting.ShowPage{Item: pdfRef.Item, PageRef: meeting.PageRef{Document: "doc", Page: 1}})
+		if err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(time.Minute)
 		file := "item-1/documents/" + pdfRef.Hash
 		chunk := file + "?prefetch=1"
-		if got, want := f.requestedDocumentPaths(), []string{file + "/info", file + "/pages/2?width=800", chunk, chunk, chunk, chunk}; !slices.Equal(got, want) {
+		got := f.requestedDocumentPaths()
+		want := []string{file + "/info", file + "/pages/2?width=800", chunk, chunk, chunk, chunk}
+		if !slices.Equal(got, want) {
 			t.Errorf("fetched\n%v\nwant\n%v", got, want)
 		}
 	})

@@ -345,7 +345,8 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 	case r.URL.Path == "/v1/meetings":
 		body = must(json.Marshal(protocol.Meetings{Recalled: f.recalledHashes, Meetings: []protocol.MeetingSummary{{ID: testMeetingID, Title: "Họp", Phase: string(f.state.Phase)}}}))
 	case r.URL.Path == "/v1/me":
-		status, body = http.StatusUnauthorized, must(json.Marshal(protocol.Problem{Code: protocol.CodeSignInRequired, Wipe: f.wipeScope}))
+		status = http.StatusUnauthorized
+		body = must(json.Marshal(protocol.Problem{Code: protocol.CodeSignInRequired, Wipe: f.wipeScope}))
 	case r.URL.Path == "/v1/devices/current":
 		var report protocol.DeviceReport
 		status = http.StatusNoContent
@@ -356,10 +357,12 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 		var confirmed protocol.RecallConfirmation
 		must(0, json.NewDecoder(r.Body).Decode(&confirmed))
 		f.recalledHashes = slices.DeleteFunc(f.recalledHashes, func(hash string) bool { return slices.Contains(confirmed.Hashes, hash) })
-		f.requestedPaths, status = append(f.requestedPaths, "recall"), http.StatusNoContent
+		f.requestedPaths = append(f.requestedPaths, "recall")
+		status = http.StatusNoContent
 	case f.infoErrorCode != "" && strings.HasSuffix(r.URL.Path, "/info"):
 		f.requestedPaths = append(f.requestedPaths, "info")
-		status, body = http.StatusForbidden, must(json.Marshal(protocol.Problem{Code: f.infoErrorCode}))
+		status = http.StatusForbidden
+		body = must(json.Marshal(protocol.Problem{Code: f.infoErrorCode}))
 	case f.bodyOverrides[path] != nil:
 		f.requestedPaths = append(f.requestedPaths, path)
 		body = f.bodyOverrides[path]
@@ -374,7 +377,8 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 		f.requestedPaths = append(f.requestedPaths, path)
 		recorder := httptest.NewRecorder()
 		http.ServeContent(recorder, r, "", time.Time{}, bytes.NewReader(fakePDF(f.pdfSize)))
-		status, body = recorder.Code, recorder.Body.Bytes()
+		status = recorder.Code
+		body = recorder.Body.Bytes()
 		f.pdfBytesSent += int64(len(body))
 	case strings.Contains(path, "width="):
 		f.requestedPaths = append(f.requestedPaths, path)
@@ -426,7 +430,11 @@ func startSessionWith(t *testing.T, f *fakeServer, o Options) *Session {
 	t.Helper()
 	server := NewServer("https://192.0.2.1:8443", keypin.New(keypin.Fingerprint{}))
 	server.client = &http.Client{Transport: f}
-	o.Server, o.Me, o.DeviceID, o.ClientVersion, o.Dial = server, f.roster.People[testUser], "device-1", "test", f.dial
+	o.Server = server
+	o.Me = f.roster.People[testUser]
+	o.DeviceID = "device-1"
+	o.ClientVersion = "test"
+	o.Dial = f.dial
 	s := Start(o)
 	t.Cleanup(s.Close)
 	return s

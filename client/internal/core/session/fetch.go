@@ -302,7 +302,8 @@ func (s *Session) downloadDocumentPart(ctx context.Context, p documentPart) ([]b
 	case <-ctx.Done():
 	}
 	s.mu.Lock()
-	if f.waiterCount--; f.waiterCount == 0 {
+	f.waiterCount--
+	if f.waiterCount == 0 {
 		f.cancel()
 		if s.documentDownloads.runningFetchByKey[key] == f {
 			delete(s.documentDownloads.runningFetchByKey, key) // later callers start a new request
@@ -321,7 +322,8 @@ func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p 
 	}
 	if err == nil {
 		if bad := p.validate(data); bad != nil {
-			data, err = nil, &Error{Code: CodeBadResponse, Detail: p.cacheBaseName, Err: bad}
+			data = nil
+			err = &Error{Code: CodeBadResponse, Detail: p.cacheBaseName, Err: bad}
 		}
 	}
 	if err == nil && !p.rules.mustNotStore {
@@ -332,7 +334,8 @@ func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p 
 		s.withholdDocument(p.ref) // not for other parts: an anchor map is also refused because of the earlier version
 	}
 	s.mu.Lock()
-	f.data, f.err = data, err
+	f.data = data
+	f.err = err
 	if s.documentDownloads.runningFetchByKey[key] == f {
 		delete(s.documentDownloads.runningFetchByKey, key)
 	}

@@ -172,7 +172,8 @@ func (s *Session) nextStrokeSegment() (stream string, p protocol.Presence, ok bo
 		packed, err := ink.Pack(out.Points[:n], slices.ContainsFunc(out.Points[:n], func(p ink.Point) bool { return p.Pressure > 0 }))
 		o := out.Stroke
 		part := protocol.LiveStroke{ID: o.ID, Page: o.Page, Version: o.Version, Tool: string(o.Tool), Colour: o.Colour, Width: o.Width, FirstPointIndex: out.FirstIndex, PackedPoints: packed}
-		out.FirstIndex, out.Points = out.FirstIndex+n, out.Points[n:]
+		out.FirstIndex = out.FirstIndex + n
+		out.Points = out.Points[n:]
 		if len(out.Points) == 0 {
 			delete(s.ink.unsentSegmentByStream, stream)
 		}

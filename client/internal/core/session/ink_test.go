@@ -29,7 +29,8 @@ func TestAbandonedStrokeDisappearsInAQuietMeeting(t *testing.T) {
 			t.Fatal("the stroke has disappeared too early")
 		}
 		time.Sleep(time.Second)
-		if synctest.Wait(); len(s.View().LiveStrokes) != 0 {
+		synctest.Wait()
+		if len(s.View().LiveStrokes) != 0 {
 			t.Error("the stroke is still shown")
 		}
 	})

@@ -58,11 +58,20 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 	s.meetingListFetchCount.Add(1)
 	s.update(func(e *followUpActions) {
 		s.recordLostMeetings(list)
-		s.meetingList, s.meetingListLoaded, s.cacheSaveState.meetingListDirty, s.maintenanceAlerts = list.Meetings, true, true, list.Maintenance
+		s.meetingList = list.Meetings
+		s.meetingListLoaded = true
+		s.cacheSaveState.meetingListDirty = true
+		s.maintenanceAlerts = list.Maintenance
 		s.isClockInDoubt = list.ClockInDoubt
-		s.submissionsDue, s.takeoverCandidates, s.otherRoomMeetings = list.SubmissionRequests, slices.Concat(list.TakeoverCandidates, list.OthersConsultations), list.OtherRooms
-		s.bookings, s.nonMeetings, s.received = list.Bookings, list.NonMeetings, list.Received
-		s.unitInvitations, s.exportRequests, s.roomRequests = list.UnitInvitations, list.ExportRequests, list.RoomRequests
+		s.submissionsDue = list.SubmissionRequests
+		s.takeoverCandidates = slices.Concat(list.TakeoverCandidates, list.OthersConsultations)
+		s.otherRoomMeetings = list.OtherRooms
+		s.bookings = list.Bookings
+		s.nonMeetings = list.NonMeetings
+		s.received = list.Received
+		s.unitInvitations = list.UnitInvitations
+		s.exportRequests = list.ExportRequests
+		s.roomRequests = list.RoomRequests
 		trySignal(s.wakePersistLoop)
 		for id := range s.knownMeetingIDs {
 			// Skip subscribed meetings here, because the server sends their changes through the subscription.

@@ -54,7 +54,8 @@ func (s *Session) claimOrphanedOutboxes() (found bool) {
 		}
 		now := outboxOwnerRunning
 		if s.opt.ClaimOutbox(s.ctx, name, false) {
-			now, found = outboxClaimed, true
+			now = outboxClaimed
+			found = true
 		}
 		s.mu.Lock()
 		s.cacheSaveState.adoptionStateByOutbox[name] = now
@@ -119,7 +120,8 @@ func (s *Session) adoptOrphanedOutboxes() {
 		now := outboxAdoptionDone
 		switch err := s.importOutbox(name); {
 		case err == nil:
-			now, changed = outboxAdopted, true
+			now = outboxAdopted
+			changed = true
 		case errors.Is(err, replica.ErrOutboxFull):
 			now = outboxAdoptionDeferred
 		}

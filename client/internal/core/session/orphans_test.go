@@ -109,7 +109,8 @@ func TestCommandsOfClosedTabAreSentOnce(t *testing.T) {
 		if n := one.View().PendingCommandCount + two.View().PendingCommandCount; n != 1 {
 			t.Errorf("%d commands were adopted while offline", n)
 		}
-		if got := area.RecordNames(OutboxRecordName); len(got) != 2 || slices.Contains(got, "outbox/dead") || !slices.Contains(got, "outbox/alive") {
+		got := area.RecordNames(OutboxRecordName)
+		if len(got) != 2 || slices.Contains(got, "outbox/dead") || !slices.Contains(got, "outbox/alive") {
 			t.Errorf("saved after that: %v", got)
 		}
 		alive.Close() // closing must not send the other tab's commands
@@ -272,7 +273,8 @@ func TestRedialReplacesConnection(t *testing.T) {
 // openFirstTab opens a tab and waits until its initial state is saved.
 func openFirstTab(t *testing.T) (*fakeServer, *cache.Area, *fakeLocks, *Session) {
 	t.Helper()
-	f, area := newFakeServer(2), cache.NewMemory(1<<20).Area("a")
+	f := newFakeServer(2)
+	area := cache.NewMemory(1 << 20).Area("a")
 	l := &fakeLocks{releaseSignalByName: map[string]chan struct{}{}}
 	s := l.openTab(t, f, area, f.dial, "mine")
 	time.Sleep(2 * stateSaveDelay)

@@ -73,7 +73,8 @@ func (s *Session) CachedPageText(r DocumentRef, page int) ([]byte, bool) {
 // textInCachedRun returns the JSON of a page from a run of the given renderer version, or nil.
 func (s *Session) textInCachedRun(r DocumentRef, page int, renderVersion int64) (data []byte, isFinal bool) {
 	part := textRunPart(r, textRunNumber(page))
-	run, at := s.cachedTextRun(part, renderVersion), page-part.page
+	run := s.cachedTextRun(part, renderVersion)
+	at := page - part.page
 	if at < 0 || at >= len(run) {
 		return nil, false
 	}

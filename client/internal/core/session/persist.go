@@ -117,7 +117,8 @@ func (s *Session) loadFromCache() {
 	s.opt.UserCache.LoadJSON(otherRoomsRecordName, &s.otherRoomMeetings)
 	var saved savedRestoreReport
 	if s.opt.UserCache.LoadJSON(restoreReportRecordName, &saved) {
-		s.meetingListEpoch, s.restoreReport = saved.Epoch, saved.RestoreReport
+		s.meetingListEpoch = saved.Epoch
+		s.restoreReport = saved.RestoreReport
 	}
 	s.opt.UserCache.LoadJSON(offlineFoldersRecordName, &s.offlineFolders) // if it is unreadable, the user can choose again
 	if data, ok := s.opt.UserCache.LoadRecord(rendererVersionRecordName); ok {
@@ -147,7 +148,8 @@ func (s *Session) persistLoop() {
 		}
 		s.saveOutbox(false)
 		s.mu.Lock()
-		urgent, dirty := s.cacheSaveState.saveImmediately, len(s.cacheSaveState.dirtyMeetings) > 0 || s.cacheSaveState.meetingListDirty || s.cacheSaveState.hasFinishedCommands
+		urgent := s.cacheSaveState.saveImmediately
+		dirty := len(s.cacheSaveState.dirtyMeetings) > 0 || s.cacheSaveState.meetingListDirty || s.cacheSaveState.hasFinishedCommands
 		s.cacheSaveState.saveImmediately = false
 		s.cacheSaveState.deferDocumentDeletion = s.cacheSaveState.deferDocumentDeletion && s.connState != ConnLive
 		hold := s.cacheSaveState.deferDocumentDeletion
@@ -168,7 +170,8 @@ func (s *Session) persistLoop() {
 // that commands were removed, it saves the outbox only when includeRemovals is set.
 func (s *Session) saveOutbox(includeRemovals bool) {
 	s.mu.Lock()
-	n, count := s.cacheSaveState.outboxSeq, s.replica.PendingCount()+s.replica.CompletedCommandCount()
+	n := s.cacheSaveState.outboxSeq
+	count := s.replica.PendingCount() + s.replica.CompletedCommandCount()
 	if n == s.cacheSaveState.savedOutboxSeq && !(includeRemovals && s.cacheSaveState.hasFinishedCommands) {
 		s.mu.Unlock()
 		return
@@ -232,7 +235,9 @@ func (s *Session) saveStates() {
 	s.mu.Lock()
 	records := map[string][]byte{}
 	var errs []error
-	dirty, listed, of := s.cacheSaveState.dirtyMeetings, s.cacheSaveState.meetingListDirty, s.replica
+	dirty := s.cacheSaveState.dirtyMeetings
+	listed := s.cacheSaveState.meetingListDirty
+	of := s.replica
 	for id := range dirty {
 		name, data, err := s.encodeStateRecord(id)
 		records[name] = data
@@ -241,20 +246,24 @@ func (s *Session) saveStates() {
 	if s.cacheSaveState.meetingListDirty {
 		data, err := json.Marshal(s.meetingList)
 		records[meetingListRecordName] = data
-		if records[submissionsDueRecordName] = nil; len(s.submissionsDue) > 0 {
+		records[submissionsDueRecordName] = nil
+		if len(s.submissionsDue) > 0 {
 			records[submissionsDueRecordName], _ = json.Marshal(s.submissionsDue) // only strings and times, so it cannot fail
 		}
-		if records[nonMeetingsRecordName] = nil; len(s.nonMeetings) > 0 {
+		records[nonMeetingsRecordName] = nil
+		if len(s.nonMeetings) > 0 {
 			records[nonMeetingsRecordName], _ = json.Marshal(s.nonMeetings)
 		}
-		if records[otherRoomsRecordName] = nil; len(s.otherRoomMeetings) > 0 {
+		records[otherRoomsRecordName] = nil
+		if len(s.otherRoomMeetings) > 0 {
 			records[otherRoomsRecordName], _ = json.Marshal(s.otherRoomMeetings)
 		}
 		before, bad := json.Marshal(savedRestoreReport{s.meetingListEpoch, s.restoreReport})
 		records[restoreReportRecordName] = before
 		errs = append(errs, err, bad)
 	}
-	s.cacheSaveState.dirtyMeetings, s.cacheSaveState.meetingListDirty = map[string]bool{}, false
+	s.cacheSaveState.dirtyMeetings = map[string]bool{}
+	s.cacheSaveState.meetingListDirty = false
 	settled := s.replica.CompletedCommandCount()
 	s.mu.Unlock()
 	for name, data := range records {
@@ -367,7 +376,8 @@ func (s *Session) pruneDocuments() {
 	s.mu.Lock()
 	docs := s.documentsToRetain()
 	docs.all = slices.DeleteFunc(docs.all, s.isErased)
-	docs.all, docs.open = s.cacheKeys(docs.all), s.cacheKeys(docs.open)
+	docs.all = s.cacheKeys(docs.all)
+	docs.open = s.cacheKeys(docs.open)
 	s.mu.Unlock()
 	slices.Sort(docs.all)
 	_ = s.opt.UserCache.RetainOnlyDocuments(slices.Compact(docs.all)) // the cache retries a failed deletion

@@ -46,7 +46,8 @@ func TestCompletedCommandStaysUntilStateIsSaved(t *testing.T) {
 		}
 		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
-		if data, _ := area.LoadRecord(OutboxRecordName); !strings.Contains(string(data), "sitting.open") || s.View().PendingCommandCount != 0 || !s.View().CacheFailing {
+		data, _ := area.LoadRecord(OutboxRecordName)
+		if !strings.Contains(string(data), "sitting.open") || s.View().PendingCommandCount != 0 || !s.View().CacheFailing {
 			t.Errorf("%d wait, unkept %v: %s", s.View().PendingCommandCount, s.View().CacheFailing, data)
 		}
 		if err := os.RemoveAll(state); err != nil {

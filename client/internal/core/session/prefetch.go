@@ -155,7 +155,8 @@ func (s *Session) prefetchLoop() {
 
 // prefetchUntilChange follows the plan until it ends or may have changed. It returns false after a temporary failure.
 func (s *Session) prefetchUntilChange() bool {
-	isProgressStale, shownAt := false, time.Now()
+	isProgressStale := false
+	shownAt := time.Now()
 	var postponed []prefetchItem // checks that wait for a font, and must not hold up the downloads
 	defer func() {
 		s.mu.Lock()
@@ -182,7 +183,8 @@ func (s *Session) prefetchUntilChange() bool {
 			}
 			if time.Since(shownAt) >= progressInterval {
 				s.updateDownloadProgress()
-				isProgressStale, shownAt = false, time.Now()
+				isProgressStale = false
+				shownAt = time.Now()
 			}
 		}
 	}
@@ -248,8 +250,11 @@ func (s *Session) nextPrefetchBatch() (batch []prefetchItem) {
 	for w := range s.prefetchPlan() {
 		if s.documentDownloads.prefetchAttemptedParts[w.key()] {
 			s.documentDownloads.markPrefetchAttempted(w) // so that the next iteration starts after it
-		} else if batch = append(batch, w); len(batch) == prefetchBatchSize {
-			break
+		} else {
+			batch = append(batch, w)
+			if len(batch) == prefetchBatchSize {
+				break
+			}
 		}
 	}
 	return batch
@@ -305,7 +310,8 @@ func (s *Session) updateDownloadProgress() {
 		s.documentDownloads.lastEvictionCount = evictions
 	}
 	for w := range documentsByPriority(s.prefetchLookup(), s.opt.Me.ID, s.subscribedMeetingIDs) {
-		hash, pages := w.ref.Hash, w.page
+		hash := w.ref.Hash
+		pages := w.page
 		if s.isErased(hash) || s.rulesOf(hash).mustNotStore || s.withheldDocuments[w.ref] {
 			continue
 		}

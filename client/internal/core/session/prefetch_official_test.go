@@ -16,7 +16,8 @@ import (
 
 func TestOfficialDocumentsArePrefetchedAndKept(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f, hash := newFakeServer(), fakeHash(9)
+		f := newFakeServer()
+		hash := fakeHash(9)
 		room := roster.State{Org: org.Apply(org.State{}, official.Office{Level: official.Commune, Place: "Tân Minh"}.Propose(org.State{}))}
 		f.execute(meeting.Actor{Person: "van", IsServer: true, Roster: room}, meeting.SubmitOfficial{OfficialRef: meeting.OfficialRef{Type: official.Invitation},
 			Version: 1, File: official.File{Hash: hash, Pages: 2, Bytes: 1}, TextDigest: hash,

@@ -92,7 +92,8 @@ func TestPrefetchResumesAfterReconnect(t *testing.T) {
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Minute)
-		if _, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 1, 800); CodeOf(err) != CodeNotCached {
+		_, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 1, 800)
+		if CodeOf(err) != CodeNotCached {
 			t.Errorf("without a network: %v", err)
 		}
 		f.configure(func() { f.unreachable = false })
@@ -100,7 +101,8 @@ func TestPrefetchResumesAfterReconnect(t *testing.T) {
 		if got := s.View().DownloadProgressByHash[fakeHash(1)]; got != (DownloadProgress{2, 3}) {
 			t.Errorf("with one corrupt page: %v", got)
 		}
-		if data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 2, 800); err != nil || len(data) == 0 {
+		data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 2, 800)
+		if err != nil || len(data) == 0 {
 			t.Errorf("requested again: %v", err)
 		}
 		synctest.Wait()
@@ -122,7 +124,8 @@ func TestOfflineStartCountsCachedPages(t *testing.T) {
 		s = startSession(t, f, area, nil)
 		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Minute)
-		if got := s.View().DownloadProgressByHash; got[fakeHash(1)] != (DownloadProgress{2, 2}) || got[fakeHash(2)] != (DownloadProgress{3, 3}) {
+		got := s.View().DownloadProgressByHash
+		if got[fakeHash(1)] != (DownloadProgress{2, 2}) || got[fakeHash(2)] != (DownloadProgress{3, 3}) {
 			t.Errorf("on the device: %v", got)
 		}
 	})
@@ -228,14 +231,17 @@ func TestPrefetchPausesForForegroundFetch(t *testing.T) {
 // the scans would take longer than the downloads.
 func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 	const pages = 5000
-	f, ref := newDocumentDownloadState(), DocumentRef{Meeting: "m", Item: "i", Hash: fakeHash(1)}
-	looked, got := 0, []int{}
+	f := newDocumentDownloadState()
+	ref := DocumentRef{Meeting: "m", Item: "i", Hash: fakeHash(1)}
+	looked := 0
+	got := []int{}
 	next := func() (prefetchItem, bool) {
 		var found prefetchItem
 		ok := false
 		yieldDocumentPages(ref, f.firstUntriedPage(ref, 800), pages, 800, func(w prefetchItem) bool {
 			looked++
-			found, ok = w, f.markPrefetchAttempted(w)
+			found = w
+			ok = f.markPrefetchAttempted(w)
 			return !ok
 		})
 		return found, ok
@@ -271,11 +277,13 @@ func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 // recount must not make the document look counted.
 func TestPageDownloadedRightAfterRendererVersionChange(t *testing.T) {
 	f := newDocumentDownloadState()
-	if f.recordCachedPage("a", pageImageCacheName(1, protocol.WidthSmall)); f.cachedPagesByHash["a"] != nil {
+	f.recordCachedPage("a", pageImageCacheName(1, protocol.WidthSmall))
+	if f.cachedPagesByHash["a"] != nil {
 		t.Error("the recount is skipped")
 	}
 	f.cachedPagesByHash["a"] = map[int]bool{}
-	if f.recordCachedPage("a", pageImageCacheName(1, protocol.WidthSmall)); !f.cachedPagesByHash["a"][1] {
+	f.recordCachedPage("a", pageImageCacheName(1, protocol.WidthSmall))
+	if !f.cachedPagesByHash["a"][1] {
 		t.Error("it is not counted")
 	}
 }
@@ -292,7 +300,8 @@ func TestPrefetchWorkDoesNotGrowWithThePages(t *testing.T) {
 			if got := s.View().DownloadProgressByHash[fakeHash(2)]; !got.IsComplete() {
 				t.Errorf("progress: %v", got)
 			}
-			notifications, walks = changes.Load(), plans.Load()
+			notifications = changes.Load()
+			walks = plans.Load()
 		})
 		return notifications, walks
 	}

@@ -105,7 +105,9 @@ func presentedPage(meetingID string, m meeting.State) (ref DocumentRef, page, pa
 //
 // The caller holds s.mu.
 func (s *Session) prefetchPlan() iter.Seq[prefetchItem] {
-	lookup, subscribed, imageWidth := s.prefetchLookup(), s.subscribedMeetingIDs, s.prefetchImageWidth()
+	lookup := s.prefetchLookup()
+	subscribed := s.subscribedMeetingIDs
+	imageWidth := s.prefetchImageWidth()
 	return func(yield func(prefetchItem) bool) {
 		for _, id := range meetingsByPriority(lookup, subscribed) {
 			m, _ := lookup(id)
@@ -118,7 +120,8 @@ func (s *Session) prefetchPlan() iter.Seq[prefetchItem] {
 			return yieldDocumentPages(ref, s.documentDownloads.firstUntriedPage(ref, width), count, width, yield)
 		}
 		for d := range documents {
-			if v, asPDF := s.prefetchedPDF(d.ref); asPDF && !s.yieldPDF(d.ref, v, yield) || !asPDF && !yieldSeries(d.ref, d.page, imageWidth) {
+			v, asPDF := s.prefetchedPDF(d.ref)
+			if asPDF && !s.yieldPDF(d.ref, v, yield) || !asPDF && !yieldSeries(d.ref, d.page, imageWidth) {
 				return
 			}
 		}

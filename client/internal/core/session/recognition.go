@@ -45,7 +45,8 @@ func (s *Session) trackProvisionalPart(p documentPart) {
 		all[p.ref] = &provisionalDocument{partsByName: map[string]documentPart{}}
 	}
 	if d := all[p.ref]; !d.partsByName[p.cacheBaseName].mayBeProvisional {
-		d.partsByName[p.cacheBaseName], d.isPaused = p, false
+		d.partsByName[p.cacheBaseName] = p
+		d.isPaused = false
 		trySignal(s.wakeRecognitionLoop)
 	}
 }

@@ -51,9 +51,11 @@ func (f *fakeServer) scanResponse(path string) []byte {
 func TestTextIsPrefetchedInRunsAndReadOffline(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const pages = 2*protocol.TextRunPages + 1
-		f, area := newFakeServer(pages, 3), cache.NewMemory(1<<20).Area("a")
+		f := newFakeServer(pages, 3)
+		area := cache.NewMemory(1 << 20).Area("a")
 		f.recognition = &protocol.Recognition{}
-		s, ref := startSession(t, f, area, nil), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}
+		s := startSession(t, f, area, nil)
+		ref := DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}
 		s.SubscribeMeetings(testMeetingID)
 		readAll := func(when string) {
 			time.Sleep(time.Minute)
@@ -67,7 +69,10 @@ func TestTextIsPrefetchedInRunsAndReadOffline(t *testing.T) {
 		if n := strings.Count(strings.Join(f.requestedDocumentPaths(), " "), "/text"); n != 3+1 {
 			t.Errorf("%d requests for texts, want one per run", n)
 		}
-		f.configure(func() { f.recognition, f.rendererVersion = nil, 2 }) // the new texts do not arrive
+		f.configure(func() {
+			f.recognition = nil
+			f.rendererVersion = 2
+		}) // the new texts do not arrive
 		f.dropConnections(0)
 		readAll("after an upgrade")
 		s.Close()
@@ -85,13 +90,17 @@ func TestTextIsPrefetchedInRunsAndReadOffline(t *testing.T) {
 
 func TestPendingTextIsReplacedInTheCache(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f, area := newFakeServer(3), cache.NewMemory(1<<20).Area("a")
+		f := newFakeServer(3)
+		area := cache.NewMemory(1 << 20).Area("a")
 		ref := DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}
 		var s *Session
 		// step waits a minute, and checks which cached pages are recognised and how many texts were downloaded.
 		step := func(when string, progress protocol.Recognition, want string, wantDownloads int) (requests int) {
 			t.Helper()
-			f.configure(func() { f.recognition, f.requestedPaths = &progress, nil })
+			f.configure(func() {
+				f.recognition = &progress
+				f.requestedPaths = nil
+			})
 			if s == nil {
 				s = startSession(t, f, area, nil)
 				s.SubscribeMeetings(testMeetingID)
@@ -135,7 +144,8 @@ func TestPendingTextIsReplacedInTheCache(t *testing.T) {
 
 func TestProvisionalOutlineIsReplacedInTheCache(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f, ref := newFakeServer(3), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}
+		f := newFakeServer(3)
+		ref := DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}
 		f.recognition = &protocol.Recognition{Running: true}
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		s.SubscribeMeetings(testMeetingID)

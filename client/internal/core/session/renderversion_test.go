@@ -32,7 +32,10 @@ func TestPagesAreRefetchedForNewRendererVersion(t *testing.T) {
 			}
 		}
 		width(s, "at first", 40)
-		f.configure(func() { f.unreachable, f.rendererVersion = true, 2 })
+		f.configure(func() {
+			f.unreachable = true
+			f.rendererVersion = 2
+		})
 		f.dropConnections(0)
 		width(s, "while the server is changed", 40)
 

@@ -24,7 +24,8 @@ func (s *Session) deviceReportLoop() {
 		}
 		r, pages, live := s.buildDeviceReport()
 		if !live {
-			reported, estimator = nil, downloadEstimator{}
+			reported = nil
+			estimator = downloadEstimator{}
 			continue
 		}
 		r.SecondsLeft = estimator.secondsLeft(pages)
@@ -44,7 +45,8 @@ func (s *Session) buildDeviceReport() (r protocol.DeviceReport, pages DownloadPr
 	defer s.mu.Unlock()
 	for _, l := range s.documentDownloads.progressByHash {
 		r.Documents++
-		pages.CachedPages, pages.TotalPages = pages.CachedPages+l.CachedPages, pages.TotalPages+l.TotalPages
+		pages.CachedPages = pages.CachedPages + l.CachedPages
+		pages.TotalPages = pages.TotalPages + l.TotalPages
 		if l.IsComplete() {
 			r.Ready++
 		}

@@ -64,7 +64,8 @@ func (s *Session) recordLostMeetings(current protocol.Meetings) {
 // DismissRestoreReport clears the restore report after the user has read it.
 func (s *Session) DismissRestoreReport() {
 	s.update(func(*followUpActions) {
-		s.restoreReport, s.cacheSaveState.meetingListDirty = RestoreReport{}, true
+		s.restoreReport = RestoreReport{}
+		s.cacheSaveState.meetingListDirty = true
 		trySignal(s.wakePersistLoop)
 	})
 }

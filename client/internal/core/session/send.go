@@ -59,10 +59,12 @@ func CommandWithID(meetingID, id string, c meeting.Command) protocol.Call {
 // Send sends a call and waits for the response. reply points to a value of the endpoint's Reply type, or is nil to
 // discard it. A call times out after 20 s, or 40 s if it sends or receives a file.
 func (s *Server) Send(ctx context.Context, call protocol.Call, reply any) error {
-	client, timeout := s.client, callTimeout
+	client := s.client
+	timeout := callTimeout
 	_, sendsFile := call.Body.(protocol.File)
 	if slices.Contains(slowCalls, call.Template) {
-		client, timeout = s.transferClient, exportTimeout
+		client = s.transferClient
+		timeout = exportTimeout
 	} else if _, getsFile := reply.(*protocol.File); sendsFile || getsFile {
 		timeout *= 2
 	}
@@ -101,7 +103,8 @@ func (s *Server) newRequestWithBody(ctx context.Context, call protocol.Call) (*h
 		if err != nil {
 			return nil, &Error{Code: CodeOther, Err: err}
 		}
-		contentType, file.Data = "application/json", data
+		contentType = "application/json"
+		file.Data = data
 	}
 	r, err := s.newRequest(ctx, call, bytes.NewReader(file.Data))
 	if err == nil {

@@ -65,7 +65,8 @@ func TestCallRetriesWhenBrieflyUnavailable(t *testing.T) { // [F2]
 		t.Run(name, func(t *testing.T) {
 			query := 0
 			s := newTestServer(t, func(w http.ResponseWriter, _ *http.Request) {
-				if query++; query > 1 {
+				query++
+				if query > 1 {
 					_, _ = io.WriteString(w, `{}`)
 					return
 				}
@@ -168,7 +169,8 @@ func TestUploadReportsProgress(t *testing.T) {
 func TestUploadReportsFileReadError(t *testing.T) {
 	s := newTestServer(t, func(_ http.ResponseWriter, r *http.Request) { _, _ = io.Copy(io.Discard, r.Body) })
 	broken := io.MultiReader(strings.NewReader("%PDF"), failingReader{})
-	if _, err := s.Upload(context.Background(), UploadFile{Name: "a.pdf", Size: 100, Open: openerFor(broken)}); CodeOf(err) != CodeFileUnreadable {
+	_, err := s.Upload(context.Background(), UploadFile{Name: "a.pdf", Size: 100, Open: openerFor(broken)})
+	if CodeOf(err) != CodeFileUnreadable {
 		t.Errorf("got %v", err)
 	}
 }

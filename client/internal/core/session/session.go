@@ -212,7 +212,8 @@ func (s *Session) SubscribeMeetings(ids ...string) {
 
 // subscribeMeeting subscribes to a meeting and to the user's notes on it. The caller holds s.mu.
 func (s *Session) subscribeMeeting(e *followUpActions, id string) {
-	s.knownMeetingIDs[id], s.subscribedMeetingIDs[id] = true, true
+	s.knownMeetingIDs[id] = true
+	s.subscribedMeetingIDs[id] = true
 	e.add(s.replica.OpenMeeting(id))
 	e.add(s.replica.OpenNotes(id))
 }
@@ -263,7 +264,8 @@ func (s *Session) Submit(meetingID string, c meeting.Command) error {
 	var failure error
 	s.update(func(e *followUpActions) {
 		now := s.opt.Now()
-		if failure = s.replica.CheckCommand(now, meetingID, c); failure != nil {
+		failure = s.replica.CheckCommand(now, meetingID, c)
+		if failure != nil {
 			return
 		}
 		failure = s.enqueueCommand(e, meetingID, protocol.MeetingStream(meetingID), c)

@@ -21,7 +21,8 @@ func TestResumesStreamsAfterDisconnect(t *testing.T) {
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
-		if v := s.View(); v.ConnState != ConnLive || v.Meetings[testMeetingID].Title != "Họp" || v.ClockOffset.Round(time.Minute) != time.Hour {
+		v := s.View()
+		if v.ConnState != ConnLive || v.Meetings[testMeetingID].Title != "Họp" || v.ClockOffset.Round(time.Minute) != time.Hour {
 			t.Fatalf("%s, offset %s", v.ConnState, v.ClockOffset)
 		}
 		f.dropConnections(0)
@@ -104,15 +105,22 @@ func TestSignOutFetchesWipeInstruction(t *testing.T) {
 		f := newFakeServer()
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		synctest.Wait()
-		f.configure(func() { f.wipeScope, f.unreachable = protocol.WipeModeAll, true })
+		f.configure(func() {
+			f.wipeScope = protocol.WipeModeAll
+			f.unreachable = true
+		})
 		f.dropConnections(protocol.CloseSignInRequired)
 		time.Sleep(time.Minute)
 		if v := s.View(); v.ConnState != ConnOffline {
 			t.Errorf("while the server does not respond: %s %v", v.ConnState, v.EndErr)
 		}
-		f.configure(func() { f.unreachable, f.dialErr = false, &CloseError{protocol.CloseSignInRequired} })
+		f.configure(func() {
+			f.unreachable = false
+			f.dialErr = &CloseError{protocol.CloseSignInRequired}
+		})
 		time.Sleep(time.Minute)
-		if v := s.View(); v.ConnState != ConnEnded || v.EndErr.Code != protocol.CodeSignInRequired || v.EndErr.WipeScope != protocol.WipeModeAll {
+		v := s.View()
+		if v.ConnState != ConnEnded || v.EndErr.Code != protocol.CodeSignInRequired || v.EndErr.WipeScope != protocol.WipeModeAll {
 			t.Errorf("%s %+v", v.ConnState, v.EndErr)
 		}
 	})
@@ -162,7 +170,8 @@ func TestServerKeyChangeEndsSession(t *testing.T) {
 		f.dialErr = wrapTransportError(context.Background(), errors.Join(errors.New("tls"), &keypin.KeyChangedError{}))
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		time.Sleep(time.Hour)
-		if v := s.View(); v.ConnState != ConnEnded || v.EndErr.Code != CodeKeyChanged || f.dialCount() != 1 || len(f.requestedDocumentPaths()) != 0 {
+		v := s.View()
+		if v.ConnState != ConnEnded || v.EndErr.Code != CodeKeyChanged || f.dialCount() != 1 || len(f.requestedDocumentPaths()) != 0 {
 			t.Errorf("%s %v after %d tries, %d requests", v.ConnState, v.EndErr, f.dialCount(), len(f.requestedDocumentPaths()))
 		}
 	})
@@ -297,7 +306,8 @@ func TestCacheFailureIsReportedAndNotFatal(t *testing.T) {
 		if v := s.View(); !v.CacheFailing || v.PendingCommandCount != 0 || v.Meetings[testMeetingID].Phase != meeting.Open {
 			t.Errorf("unkept %v, %d pending, %s", v.CacheFailing, v.PendingCommandCount, v.Meetings[testMeetingID].Phase)
 		}
-		if data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 1, 800); err != nil || len(data) == 0 {
+		data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 1, 800)
+		if err != nil || len(data) == 0 {
 			t.Errorf("a page: %v", err)
 		}
 	})

@@ -26,7 +26,8 @@ func (s *Session) SubmitTask(c task.Command) error {
 	var failure error
 	s.update(func(e *followUpActions) {
 		now := s.opt.Now()
-		if failure = s.replica.CheckTaskCommand(now, c); failure == nil {
+		failure = s.replica.CheckTaskCommand(now, c)
+		if failure == nil {
 			got, err := s.replica.SubmitTask(now, uuid.NewString(), c)
 			failure = s.handleEnqueueResult(e, got, err)
 		}

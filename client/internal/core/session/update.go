@@ -26,7 +26,8 @@ func NeedsClientUpdate(code string) bool {
 // IsOlderRelease reports whether the client's release precedes the server's. The arguments are program names with
 // versions, such as "phonghop v1.2.0 (android)". It returns false if either has no release number.
 func IsOlderRelease(client, server string) bool {
-	a, b := releaseNumbers(client), releaseNumbers(server)
+	a := releaseNumbers(client)
+	b := releaseNumbers(server)
 	return a != nil && b != nil && slices.Compare(a, b) < 0
 }
 

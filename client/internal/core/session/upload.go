@@ -150,7 +150,8 @@ func (c *progressReader) Read(p []byte) (int, error) {
 	}
 	c.mu.Lock()
 	if c.size >= 0 && (sent > c.size || extra > 0 || errors.Is(err, io.EOF) && sent < c.size) {
-		n, err = 0, errSizeChanged
+		n = 0
+		err = errSizeChanged
 	}
 	if err != nil && !errors.Is(err, io.EOF) {
 		c.err = err

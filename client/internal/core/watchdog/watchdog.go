@@ -62,7 +62,8 @@ func (a *probeState) tick(report func(component string, hung bool)) {
 		if a.hangReported {
 			report(a.Component, false)
 		}
-		a.roundsSincePing, a.hangReported = 0, false
+		a.roundsSincePing = 0
+		a.hangReported = false
 	default:
 	}
 	if a.roundsSincePing == 0 {

@@ -22,7 +22,8 @@ func TestHangIsReportedOnce(t *testing.T) {
 		go Watch(ctx, []ResponsivenessProbe{{"well", func(answered func()) { go answered() }}, {"screen", func(answered func()) {
 			mu.Lock()
 			defer mu.Unlock()
-			if late = answered; !stuck {
+			late = answered
+			if !stuck {
 				answered()
 			}
 		}}}, func(part string, stopped bool) {
@@ -65,7 +66,9 @@ func blockUntilStopped(started, stop chan struct{}) {
 }
 
 func TestReportContainsBlockedGoroutine(t *testing.T) {
-	dir, begun, stop := t.TempDir(), make(chan struct{}), make(chan struct{})
+	dir := t.TempDir()
+	begun := make(chan struct{})
+	stop := make(chan struct{})
 	defer close(stop)
 	go blockUntilStopped(begun, stop)
 	<-begun

@@ -36,7 +36,8 @@ type PeopleView struct {
 func (svc *RoomService) People() PeopleView {
 	v := svc.device.SessionView()
 	out := PeopleView{Status: agenda.SyncStatusOf(v), RoomName: v.Roster.Name, SuggestionLists: v.Roster.AutocompleteLists, CanEdit: v.Me.Admin, CanEditLists: v.Me.IsSecretary(), Locked: v.Roster.Locked}
-	out.Org, out.Halls = v.Roster.Org, v.Roster.SortedHalls()
+	out.Org = v.Roster.Org
+	out.Halls = v.Roster.SortedHalls()
 	out.People = rosterRows.Get(v.Memo, "", agenda.RosterPeople(v))
 	return out
 }

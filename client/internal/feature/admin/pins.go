@@ -44,7 +44,8 @@ func (svc *RoomService) SetPINs(people []meeting.PersonID, newPIN func() string,
 		for _, who := range all {
 			pin, err := setPIN(ctx, s, who, newPIN)
 			if err != nil {
-				p.FailedPeople, p.ErrorCode = append(p.FailedPeople, who), device.ErrorCode(err)
+				p.FailedPeople = append(p.FailedPeople, who)
+				p.ErrorCode = device.ErrorCode(err)
 			} else {
 				p.DoneCount++
 				p.Handouts = append(p.Handouts, protocol.PINHandout{Person: string(who), PIN: pin})

@@ -82,7 +82,8 @@ func (svc *RoomService) Rules() RulesView {
 
 // MeetingRules is like Rules, but has only the custom rules that apply to a meeting's body.
 func (svc *RoomService) MeetingRules(meetingID string) RulesView {
-	v, out := svc.device.SessionView(), svc.Rules()
+	v := svc.device.SessionView()
+	out := svc.Rules()
 	rules := v.Roster.RulesFor(v.Meetings[meetingID].Body)
 	out.CustomRules = slices.DeleteFunc(out.CustomRules, func(r RuleRow) bool { return rules[r.Rule.ID].ID == "" })
 	return out

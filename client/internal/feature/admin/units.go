@@ -111,9 +111,11 @@ func (svc *RoomService) ApplyImport(preview protocol.ImportPreview, done func(er
 	for batch := range slices.Chunk(placed, importBatchSize) {
 		var c org.Change
 		for _, r := range batch {
-			c.Positions, c.RemovedPositions = append(c.Positions, r.Position), append(c.RemovedPositions, r.Replaces)
+			c.Positions = append(c.Positions, r.Position)
+			c.RemovedPositions = append(c.RemovedPositions, r.Replaces)
 			if r.Succeeds.Person != "" {
-				c.Positions, c.RemovedPositions = append(c.Positions, r.Succeeds.Before(r.Position.From)...), append(c.RemovedPositions, r.Succeeds)
+				c.Positions = append(c.Positions, r.Succeeds.Before(r.Position.From)...)
+				c.RemovedPositions = append(c.RemovedPositions, r.Succeeds)
 			}
 		}
 		changes = append(changes, c)

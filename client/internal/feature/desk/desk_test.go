@@ -19,7 +19,9 @@ func TestDraftPublishChecks(t *testing.T) {
 		}
 		return all
 	}
-	if got, want := keys(), []string{"desk.lacking_chair", "desk.lacking_items", "desk.lacking_chairman", "desk.lacking_rules", "desk.lacking_issuing"}; !slices.Equal(got, want) {
+	got := keys()
+	want := []string{"desk.lacking_chair", "desk.lacking_items", "desk.lacking_chairman", "desk.lacking_rules", "desk.lacking_issuing"}
+	if !slices.Equal(got, want) {
 		t.Errorf("empty: %v, want %v", got, want)
 	}
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Roles: []meeting.Role{meeting.Chair}}})
@@ -31,7 +33,8 @@ func TestDraftPublishChecks(t *testing.T) {
 		t.Error("missing documents alone block publishing")
 	}
 	busy := Upload{ID: "u", Item: "1", Stage: UploadSending}
-	if v := buildEditorView(m.View("van"), "m", []Upload{busy}, agendatest.CommandTime); v.CanPublish || v.PublishProblems[0].MessageKey != "desk.lacking_uploads" {
+	v := buildEditorView(m.View("van"), "m", []Upload{busy}, agendatest.CommandTime)
+	if v.CanPublish || v.PublishProblems[0].MessageKey != "desk.lacking_uploads" {
 		t.Error("sent while a file is still uploading")
 	}
 	if v := buildEditorView(m.View("ngan"), "m", nil, agendatest.CommandTime); v.CanPublish || v.CanEdit {
@@ -105,7 +108,8 @@ func TestSecretaryIsToldThatAResolutionHasNoDraft(t *testing.T) {
 		m := agendatest.New(t)
 		m.AddItem("1", c.pages)
 		plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
-		plan.Question, plan.About.Document = "Thông qua dự toán", c.draft
+		plan.Question = "Thông qua dự toán"
+		plan.About.Document = c.draft
 		m.MustExecute("van", meeting.PrepareVote{Item: "1", Vote: "v", Plan: plan})
 		problems := buildEditorView(m.View("van"), "m", nil, agendatest.CommandTime).PublishProblems
 		if slices.ContainsFunc(problems, func(p PublishProblem) bool { return p.MessageKey == "desk.lacking_draft" }) != c.warns {

@@ -48,7 +48,8 @@ func TestPublishChecksForDeadlineAndReporters(t *testing.T) {
 		}
 		return d
 	}
-	intime, late := starts.AddDate(0, 0, -3), starts.AddDate(0, 0, -2)
+	intime := starts.AddDate(0, 0, -3)
+	late := starts.AddDate(0, 0, -2)
 	s := meeting.State{Description: meeting.Description{Title: "x", Starts: starts}, Phase: meeting.Draft, Agenda: []meeting.ItemID{"1", "2", "3"},
 		People: map[meeting.PersonID]meeting.Participant{"me": {Person: "me", Roles: []meeting.Role{meeting.Secretary, meeting.Chair}}, "you": {Person: "you", Member: true, Chairman: true}},
 		Items: map[meeting.ItemID]meeting.AgendaItem{

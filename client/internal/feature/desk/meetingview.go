@@ -25,8 +25,12 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 	out.CanEdit = out.IsSecretary && s.Phase != meeting.Closed && !s.IsDiscarded()
 	out.InvitedUnits = s.InvitedUnits
 	people := editorPeople.Get(v.Memo, meetingID, peopleInput{c.ForPeople(), s.Day(c.Now)})
-	out.People, out.NonParticipants, out.MemberUpdates = people.People, people.NonParticipants, people.MemberUpdates
-	out.MemberCount, out.DelegateCount, out.GuestCount = people.MemberCount, people.DelegateCount, people.GuestCount
+	out.People = people.People
+	out.NonParticipants = people.NonParticipants
+	out.MemberUpdates = people.MemberUpdates
+	out.MemberCount = people.MemberCount
+	out.DelegateCount = people.DelegateCount
+	out.GuestCount = people.GuestCount
 	out.InvitationResponses = people.InvitationResponses.withCheckIns(s)
 	out.InvitationResponses.RemindedAt = c.RemindedAt()
 	out.UnitRows = invitedUnitRows(s.InvitedUnits, v.Roster)
@@ -46,7 +50,8 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 		out.DeadlineUncertain = !v.Roster.DaysOff.HasHolidaySchedule(out.DocumentDeadline) || !v.Roster.DaysOff.HasHolidaySchedule(s.Starts)
 	}
 	out.Submissions = c.submissions(out.Items)
-	out.PublishProblems, out.IsUnitDraft = c.findPublishProblems(out), s.IsUnitDraft
+	out.PublishProblems = c.findPublishProblems(out)
+	out.IsUnitDraft = s.IsUnitDraft
 	out.CanPublish = s.Phase == meeting.Draft && c.WouldAcceptCommand(meeting.Publish{})
 	for _, k := range out.PublishProblems {
 		out.CanPublish = out.CanPublish && !k.BlocksPublishing
@@ -149,7 +154,8 @@ func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProble
 // checkUploads counts the running and the failed uploads, and those with a warning.
 func checkUploads(uploads []Upload) (running, failed, doubtful PublishProblem) {
 	running = PublishProblem{MessageKey: "desk.lacking_uploads", BlocksPublishing: true}
-	failed, doubtful = PublishProblem{MessageKey: "desk.failed_files"}, PublishProblem{MessageKey: "desk.doubtful_files"}
+	failed = PublishProblem{MessageKey: "desk.failed_files"}
+	doubtful = PublishProblem{MessageKey: "desk.doubtful_files"}
 	for _, u := range uploads {
 		switch u.Stage {
 		case UploadDone:

@@ -19,7 +19,8 @@ func memberUpdates(s meeting.State, room roster.State, day org.Date) (out []meet
 	}
 	isMember := map[meeting.PersonID]bool{}
 	for _, m := range room.Org.MembersOn(s.Body, day) {
-		old, name := s.People[m.Person], room.People[m.Person].Name
+		old := s.People[m.Person]
+		name := room.People[m.Person].Name
 		if want := old.WithMembership(m); name != "" && (!old.Member || old.Chairman != want.Chairman) {
 			want.Name = name
 			out = append(out, want)

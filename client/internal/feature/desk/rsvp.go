@@ -53,7 +53,8 @@ func (c meetingContext) invitationResponses() InvitationResponsesView {
 		if by := row.Answer.By; by != "" && by != p.Person {
 			row.RecordedByName = c.PersonName(by)
 		}
-		row.StandInName, row.MustAttendInPerson = standIns[p.Person].Name, !c.State.MayBeRepresented(p.Person, c.View.Roster)
+		row.StandInName = standIns[p.Person].Name
+		row.MustAttendInPerson = !c.State.MayBeRepresented(p.Person, c.View.Roster)
 		switch row.Answer.Reply {
 		case meeting.Coming:
 			out.AttendingCount++
@@ -78,7 +79,8 @@ func (v InvitationResponsesView) withCheckIns(s meeting.State) InvitationRespons
 	v.Rows = slices.Clone(v.Rows)
 	for i := range v.Rows {
 		if row := &v.Rows[i]; row.Answer.Reply == "" && !register.ArrivalTime(row.ID).IsZero() {
-			row.Answer.Reply, row.IsImplied = meeting.Coming, true
+			row.Answer.Reply = meeting.Coming
+			row.IsImplied = true
 			v.AttendingCount++
 			v.UnansweredCount--
 		}
@@ -104,7 +106,8 @@ func (svc *MeetingService) AddStandIn(meetingID string, absentee meeting.PersonI
 		if i.Restricted || !slices.Contains(i.Audience, absentee) {
 			continue
 		}
-		if err = svc.device.Submit(meetingID, meeting.SetAudience{ID: item, Audience: append(slices.Clone(i.Audience), account.ID), Wider: i.Wider}); err != nil {
+		err = svc.device.Submit(meetingID, meeting.SetAudience{ID: item, Audience: append(slices.Clone(i.Audience), account.ID), Wider: i.Wider})
+		if err != nil {
 			return err
 		}
 	}

@@ -9,7 +9,8 @@ import (
 )
 
 func (out *MeetingEditorView) addScheduleActionsAndConflicts(v session.View, s meeting.State) {
-	out.CanCancel, out.CanReschedule = out.CanEdit && s.Phase == meeting.Published, out.CanEdit && s.AwaitsSitting()
+	out.CanCancel = out.CanEdit && s.Phase == meeting.Published
+	out.CanReschedule = out.CanEdit && s.AwaitsSitting()
 	if out.CanDiscard || out.CanReschedule {
 		out.Conflicts = scheduleConflicts(v, out.ID, s, out.Form)
 	}

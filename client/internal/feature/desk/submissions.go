@@ -89,7 +89,8 @@ type SubmissionRow struct {
 // submissions lists the agenda items for which documents were requested or for which submitted documents await review.
 // Overdue items come first, and the rest follow in agenda order.
 func (c meetingContext) submissions(items []agenda.ItemRow) []ItemSubmissionsRow {
-	today, s := formatDay(c.Now), c.State
+	today := formatDay(c.Now)
+	s := c.State
 	var out []ItemSubmissionsRow
 	for _, i := range items {
 		d, known := s.Secretariat[i.ID]

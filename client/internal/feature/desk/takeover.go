@@ -29,7 +29,8 @@ func (svc *MeetingService) TakeoverCandidates() (out []MeetingToTakeOver) {
 		row := MeetingToTakeOver{ID: m.ID, Title: m.Title, PhaseTranslationKey: agenda.MessageKeyByPhase[meeting.Phase(m.Phase)], Starts: m.Starts,
 			IsUnitDraft: m.IsUnitDraft}
 		if m.Purpose == string(meeting.ForOpinions) {
-			row.IsConsultation, row.PhaseTranslationKey = true, "consultation.title"
+			row.IsConsultation = true
+			row.PhaseTranslationKey = "consultation.title"
 		}
 		for _, id := range m.Secretaries {
 			if p, ok := v.Roster.People[roster.PersonID(id)]; ok {

@@ -82,7 +82,8 @@ func (svc *MeetingService) ReplaceFile(meetingID string, item meeting.ItemID, do
 
 func (svc *MeetingService) uploadDocument(uploadID, meetingID string, item meeting.ItemID, doc meeting.DocumentID, replaces bool, f File) string {
 	u := newUploadJob(uploadID, meetingID, item, f)
-	u.document, u.isNewVersion = doc, replaces
+	u.document = doc
+	u.isNewVersion = replaces
 	svc.enqueue(u)
 	return u.ID
 }
@@ -153,7 +154,9 @@ func (svc *MeetingService) RetryUpload(uploadID string) {
 	svc.mu.Lock()
 	for _, u := range svc.uploads {
 		if u.ID == uploadID && u.Stage == UploadFailed {
-			u.Stage, u.ErrorCode, u.failedAttempts = UploadWaiting, "", 0
+			u.Stage = UploadWaiting
+			u.ErrorCode = ""
+			u.failedAttempts = 0
 		}
 	}
 	svc.startNextUpload()
@@ -181,7 +184,8 @@ func (svc *MeetingService) startNextUpload() {
 		return
 	}
 	ctx, cancel := context.WithCancel(login.Context)
-	next.Stage, next.cancel = UploadSending, cancel
+	next.Stage = UploadSending
+	next.cancel = cancel
 	svc.device.Go(func() {
 		got, err := svc.runUpload(ctx, login, next)
 		cancel()
@@ -193,7 +197,8 @@ func (svc *MeetingService) runUpload(ctx context.Context, login *device.Login, u
 	return login.Session.Server().Upload(ctx, session.UploadFile{ID: u.ID, Name: u.file.Name, Size: u.file.Size, Resume: u.started, Open: u.file.Open,
 		OnProgress: func(n int64) {
 			svc.mu.Lock()
-			u.SentBytes, u.started = n, true
+			u.SentBytes = n
+			u.started = true
 			if n >= u.file.Size && u.file.Size >= 0 {
 				u.Stage = UploadProcessing
 			}
@@ -232,14 +237,16 @@ func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, respo
 			svc.uploads = slices.DeleteFunc(svc.uploads, func(o *uploadJob) bool { return o == u })
 		}
 	case (code == session.CodeNetwork || code == protocol.CodeUnavailable) && u.failedAttempts < maxUploadRetries:
-		u.Stage, u.waitingToRetry = UploadWaiting, true
+		u.Stage = UploadWaiting
+		u.waitingToRetry = true
 		if !session.IsLocked(err) && !login.Session.IsLocked() { // it waits for the unlock, however long that takes
 			u.failedAttempts++
 		}
 		login.Session.CheckConnection() // check whether the socket is still alive
 		svc.device.Go(func() { svc.retryAfterDelay(login, u) })
 	default:
-		u.Stage, u.ErrorCode = UploadFailed, code
+		u.Stage = UploadFailed
+		u.ErrorCode = code
 	}
 	svc.startNextUpload()
 	svc.mu.Unlock()
@@ -259,7 +266,8 @@ func (svc *MeetingService) warnOfStampOnScan(login *device.Login, u *uploadJob, 
 		progress, err := device.Fetch(login, ref.Recognition())
 		if stamp := meeting.Grade(progress.SecrecyStamp); stamp != "" && stamp != u.file.Handling.Grade {
 			svc.mu.Lock()
-			if u.SecrecyStamp = stamp; !slices.Contains(svc.uploads, u) {
+			u.SecrecyStamp = stamp
+			if !slices.Contains(svc.uploads, u) {
 				svc.uploads = append(svc.uploads, u)
 			}
 			svc.mu.Unlock()

@@ -40,9 +40,15 @@ func (u Upload) Finished(r protocol.UploadResponse) Upload {
 
 // finish does not write ID, Item or Name, which are read without a lock.
 func (u *Upload) finish(r protocol.UploadResponse) {
-	u.Stage, u.MissingGlyphs, u.Pages, u.SubstitutedFonts = UploadDone, r.MissingGlyphs, r.Pages, r.SubstitutedFonts
-	u.LegacyTextConverted, u.MissingText, u.MissingTextCount = r.LegacyTextConverted, r.MissingText, r.MissingTextCount
-	u.Omissions, u.CommentsUnread = r.Omissions, r.CommentsUnread
+	u.Stage = UploadDone
+	u.MissingGlyphs = r.MissingGlyphs
+	u.Pages = r.Pages
+	u.SubstitutedFonts = r.SubstitutedFonts
+	u.LegacyTextConverted = r.LegacyTextConverted
+	u.MissingText = r.MissingText
+	u.MissingTextCount = r.MissingTextCount
+	u.Omissions = r.Omissions
+	u.CommentsUnread = r.CommentsUnread
 }
 
 // HasWarnings reports whether a successful upload has warnings for the user.

@@ -39,7 +39,8 @@ func ListZip(archive File) (files []File, err error) {
 	defer end()
 	total, packed := uint64(0), uint64(0)
 	for _, f := range z.File {
-		total, packed = total+f.UncompressedSize64, packed+f.CompressedSize64
+		total = total + f.UncompressedSize64
+		packed = packed + f.CompressedSize64
 	}
 	if len(z.File) > maxZipEntries || total > maxUnzippedBytes || total > minBytesForRatioCheck && total/maxCompressionRatio > packed {
 		return nil, device.NewError("pdf_too_large")
@@ -82,7 +83,8 @@ func openZip(f File) (z *zip.Reader, closeArchive func(), err error) {
 			closeArchive()
 			return nil, nil, errors.Join(errBadArchive, err)
 		}
-		at, size = bytes.NewReader(data), int64(len(data))
+		at = bytes.NewReader(data)
+		size = int64(len(data))
 	}
 	if z, err = zip.NewReader(at, size); err != nil {
 		closeArchive()

@@ -56,7 +56,8 @@ func TestListZip(t *testing.T) {
 		if err != nil || len(files) != 2 {
 			t.Fatalf("%q, %+v", err, files)
 		}
-		if f := files[0]; f.Name != "Tờ trình về ngân sách Đắk Ước.docx" || f.FolderInArchive != "3. Dự toán" || files[1].Name != "Bé é.pdf" {
+		f := files[0]
+		if f.Name != "Tờ trình về ngân sách Đắk Ước.docx" || f.FolderInArchive != "3. Dự toán" || files[1].Name != "Bé é.pdf" {
 			t.Errorf("%q in %q, %q", f.Name, f.FolderInArchive, files[1].Name)
 		}
 		for range 2 { // each Open starts from the beginning

@@ -43,14 +43,17 @@ func (l *changesLoad) refusal(v session.View) error {
 func (svc *Service) Changes(meetingID string, item meeting.ItemID, oldHash, newHash string) (*protocol.Changes, error) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	login, load := svc.device.CurrentLogin(), svc.changes
-	if ref := (session.DocumentRef{Meeting: meetingID, Item: item, Hash: newHash}); load == nil || load.ref != ref || load.oldHash != oldHash {
+	login := svc.device.CurrentLogin()
+	load := svc.changes
+	ref := (session.DocumentRef{Meeting: meetingID, Item: item, Hash: newHash})
+	if load == nil || load.ref != ref || load.oldHash != oldHash {
 		load = &changesLoad{ref: ref, oldHash: oldHash, isDue: true}
 	}
 	if err := load.refusal(svc.device.SessionView()); err != nil || login == nil {
 		return nil, err
 	}
-	if svc.changes = load; load.isDue {
+	svc.changes = load
+	if load.isDue {
 		load.isDue = false
 		svc.device.Go(func() { svc.fetchChanges(login, load) })
 	}
@@ -61,9 +64,11 @@ func (svc *Service) fetchChanges(login *device.Login, load *changesLoad) {
 	got, err := device.Fetch(login, protocol.GetChanges.At(load.ref.Meeting, string(load.ref.Item), load.ref.Hash).Query("from", load.oldHash))
 	svc.update(func() {
 		if err == nil {
-			load.result, load.err = &got, nil
+			load.result = &got
+			load.err = nil
 		} else if session.CodeOf(err) != protocol.CodeUnavailable { // which means that the server is still reading the pages
-			load.result, load.err = nil, err
+			load.result = nil
+			load.err = err
 		}
 	})
 	if err != nil || got.Provisional {

@@ -21,7 +21,8 @@ func (svc *Service) HasCover(meetingID string, item meeting.ItemID, hash string)
 // Cover returns a file's first page, at most 800 pixels wide. This does not count as opening the document. A large
 // PDF is rendered only if no image is available, because opening it would delay the reader.
 func (svc *Service) Cover(ctx context.Context, meetingID string, item meeting.ItemID, hash string) (*image.RGBA, error) {
-	login, ref := svc.device.CurrentLogin(), session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}
+	login := svc.device.CurrentLogin()
+	ref := session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}
 	if login == nil || !svc.HasCover(meetingID, item, hash) {
 		return nil, device.NewError(protocol.CodeNotFound)
 	}

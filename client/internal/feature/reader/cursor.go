@@ -36,7 +36,8 @@ func (c *Cursor) ShowPage(page int) error {
 
 // Open moves to a page of any document. Version 0 means the one that is the latest now.
 func (c *Cursor) Open(at agenda.Position) error {
-	if at = c.viewAt(at).Position; at.IsZero() {
+	at = c.viewAt(at).Position
+	if at.IsZero() {
 		return device.NewError(meeting.NotFound)
 	}
 	c.at = at
@@ -48,10 +49,12 @@ func (c *Cursor) Open(at agenda.Position) error {
 func (svc *Service) ViewAt(meetingID string, at agenda.Position) View {
 	c := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := View{Status: c.Status(), OtherSitting: c.OtherSitting(), Phase: c.State.Phase, LastAllowedPage: maxAllowedPage(c.View, meetingID, at)}
-	if out.ReadingAheadForbidden = out.LastAllowedPage > 0; out.ReadingAheadForbidden {
+	out.ReadingAheadForbidden = out.LastAllowedPage > 0
+	if out.ReadingAheadForbidden {
 		at.Place.Page = min(at.Place.Page, out.LastAllowedPage)
 	}
-	if out.Position = agenda.ResolvePosition(c.State, at); !out.Position.IsZero() {
+	out.Position = agenda.ResolvePosition(c.State, at)
+	if !out.Position.IsZero() {
 		c.fillDocument(&out)
 	}
 	return svc.withBookmarks(meetingID, out)
@@ -67,7 +70,8 @@ type File struct {
 // View returns the view of a page, which is clamped to the file. The hash takes the place of the document's ID, so notes
 // never appear on another rendering of the same text.
 func (f File) View(page int) View {
-	if page = max(page, 1); f.PageCount > 0 {
+	page = max(page, 1)
+	if f.PageCount > 0 {
 		page = min(page, f.PageCount)
 	}
 	at := agenda.Position{Item: f.Item, Place: meeting.PageRef{Document: meeting.DocumentID(f.Hash), Version: 1, Page: page}}
@@ -78,12 +82,16 @@ func (f File) View(page int) View {
 // FileView is like ViewAt for a file. The view is read-only unless the user takes part in the file's meeting, because
 // notes are stored per meeting.
 func (svc *Service) FileView(f File, page int) View {
-	c, out := newMeetingContext(svc.device.SessionView(), f.Meeting, svc.device.Now()), f.View(page)
+	c := newMeetingContext(svc.device.SessionView(), f.Meeting, svc.device.Now())
+	out := f.View(page)
 	if c.View.Roster.ErasedFiles[f.Hash] {
 		out = View{IsErased: true}
 	}
 	_, takesPart := c.State.People[c.Me]
-	out.Status, out.Phase, out.IsReadOnly = agenda.SyncStatusOf(c.View), c.State.Phase, !takesPart
-	out.Document.Handling, out.OtherSitting = handlingOf(c.State, f.Item, f.Hash), c.OtherSitting()
+	out.Status = agenda.SyncStatusOf(c.View)
+	out.Phase = c.State.Phase
+	out.IsReadOnly = !takesPart
+	out.Document.Handling = handlingOf(c.State, f.Item, f.Hash)
+	out.OtherSitting = c.OtherSitting()
 	return svc.withBookmarks(f.Meeting, out)
 }

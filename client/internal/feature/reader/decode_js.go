@@ -24,7 +24,8 @@ func decodeImage(data []byte) (*image.RGBA, error) {
 func decodeInBrowser(data []byte) (img *image.RGBA, err error) {
 	defer func() {
 		if r := recover(); r != nil { // JavaScript exception
-			img, err = nil, fmt.Errorf("cannot decode image in browser: %v", r)
+			img = nil
+			err = fmt.Errorf("cannot decode image in browser: %v", r)
 		}
 	}()
 	global := js.Global()
@@ -36,7 +37,8 @@ func decodeInBrowser(data []byte) (img *image.RGBA, err error) {
 		return nil, err
 	}
 	defer bitmap.Call("close")
-	w, h := bitmap.Get("width").Int(), bitmap.Get("height").Int()
+	w := bitmap.Get("width").Int()
+	h := bitmap.Get("height").Int()
 	if w < 1 || h < 1 || w*h > maxDecodedImagePixels {
 		return nil, fmt.Errorf("invalid image size %d x %d", w, h)
 	}

@@ -75,7 +75,8 @@ func (svc *Service) getOrLoadDocument(ref session.DocumentRef, rules meeting.Han
 	view := svc.device.SessionView()
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	login, key := svc.device.CurrentLogin(), string(ref.Item)+"/"+string(ref.Task)+"/"+ref.Hash
+	login := svc.device.CurrentLogin()
+	key := string(ref.Item) + "/" + string(ref.Task) + "/" + ref.Hash
 	switch {
 	case view.Roster.ErasedFiles[ref.Hash]:
 		delete(svc.documentLoads, key)
@@ -184,7 +185,8 @@ func (d *Document) Outline() []protocol.OutlineEntry {
 	defer d.mu.Unlock()
 	if d.info.Provisional && d.session.HasFinalDocumentInfo(d.ref) {
 		if info, ok := d.session.CachedDocumentInfo(d.ref); ok {
-			d.info.Outline, d.info.Provisional = info.Outline, info.Provisional
+			d.info.Outline = info.Outline
+			d.info.Provisional = info.Provisional
 		}
 	}
 	return d.info.Outline

@@ -58,14 +58,16 @@ func (f PresenterFollowState) Update(s meeting.State) PresenterFollowState {
 	f.position = agenda.ResolvePosition(s, f.position)
 	if f.position.IsZero() && !f.presentedPosition.IsZero() {
 		// The document being read is gone, so follow the presenter again.
-		f.stoppedFollowing, f.position = false, f.presentedPosition
+		f.stoppedFollowing = false
+		f.position = f.presentedPosition
 	}
 	return f
 }
 
 // OpenPosition goes to a position chosen by the reader. Opening the presented page does not stop following.
 func (f PresenterFollowState) OpenPosition(to agenda.Position) PresenterFollowState {
-	f.position, f.isPaused = to, f.isPaused && f.stoppedFollowing
+	f.position = to
+	f.isPaused = f.isPaused && f.stoppedFollowing
 	if to != f.presentedPosition {
 		f.stoppedFollowing = true
 	}
@@ -79,14 +81,19 @@ func (f PresenterFollowState) TurnToPage(page int) PresenterFollowState {
 	if to == f.position {
 		return f
 	}
-	f.position, f.isPaused, f.stoppedFollowing = to, f.isPaused && f.stoppedFollowing, true
+	f.position = to
+	f.isPaused = f.isPaused && f.stoppedFollowing
+	f.stoppedFollowing = true
 	return f
 }
 
 // Hold pauses following on the page that the user sees. Until Release, the chair's call to the presented page and the
 // limit on reading ahead wait.
 func (f PresenterFollowState) Hold(shown agenda.Position) PresenterFollowState {
-	f.position, f.stoppedFollowing, f.isPaused, f.isHeld = shown, true, true, true
+	f.position = shown
+	f.stoppedFollowing = true
+	f.isPaused = true
+	f.isHeld = true
 	return f
 }
 

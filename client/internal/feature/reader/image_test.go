@@ -45,7 +45,8 @@ func encodeImage(t testing.TB, img image.Image, asJPEG bool) []byte {
 
 func TestDecodePreservesColours(t *testing.T) {
 	base := textPageImage(64, 90)
-	rgba, gray := image.NewRGBA(base.Bounds()), image.NewGray(base.Bounds())
+	rgba := image.NewRGBA(base.Bounds())
+	gray := image.NewGray(base.Bounds())
 	for y := range 90 {
 		for x := range 64 {
 			rgba.Set(x, y, base.At(x, y))

@@ -20,13 +20,15 @@ type letterheadLoad struct {
 // Letterhead returns the metadata parsed from page 1 of a document version. The first call starts to load the page's
 // text and returns the zero value. The device notifies its subscribers when the result is known.
 func (svc *Service) Letterhead(meetingID string, item meeting.ItemID, hash string) letterhead.Letterhead {
-	login, allowed := svc.device.CurrentLogin(), hasVersion(svc.device.SessionView().Meetings[meetingID], item, hash)
+	login := svc.device.CurrentLogin()
+	allowed := hasVersion(svc.device.SessionView().Meetings[meetingID], item, hash)
 	if login == nil || !allowed {
 		return letterhead.Letterhead{}
 	}
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	if known := svc.letterheadsByHash[hash]; known != nil && (known.failedAt.IsZero() || svc.device.Now().Sub(known.failedAt).Abs() < letterheadRetryDelay) {
+	known := svc.letterheadsByHash[hash]
+	if known != nil && (known.failedAt.IsZero() || svc.device.Now().Sub(known.failedAt).Abs() < letterheadRetryDelay) {
 		return known.result
 	}
 	load := &letterheadLoad{}

@@ -119,7 +119,8 @@ func (svc *Service) MeetingSearchResults() MeetingSearchView {
 	if svc.meetingSearch == nil {
 		return MeetingSearchView{}
 	}
-	v, view := svc.meetingSearch.view, svc.device.SessionView()
+	v := svc.meetingSearch.view
+	view := svc.device.SessionView()
 	var left []protocol.MeetingMatch
 	listed := make(map[string]bool, len(view.MeetingList))
 	for _, m := range slices.Concat(view.NonMeetings, view.MeetingList) {
@@ -169,7 +170,8 @@ func removeHiddenHits(atSearch, current meeting.State, person meeting.PersonID, 
 	for _, i := range atSearch.Agenda {
 		closed = closed || !current.MaySeeItem(person, i) && (!atSearch.Exists() || atSearch.MaySeeItem(person, i))
 	}
-	if m.Hits = left; closed {
+	m.Hits = left
+	if closed {
 		m.Pages = countPageHits(left)
 	}
 	return m
@@ -184,7 +186,8 @@ func removeWithdrawnHits(s meeting.State, view session.View, m protocol.MeetingM
 		return index.IsWithdrawn(s, view.Roster.ErasedFiles, h) || h.In == protocol.HitInPage && view.IsFileWithheld(cmp.Or(h.Hash, v.Hash))
 	})
 	if len(left) < len(m.Hits) {
-		m.Hits, m.Pages = left, countPageHits(left)
+		m.Hits = left
+		m.Pages = countPageHits(left)
 	}
 	return m
 }
@@ -203,8 +206,11 @@ func (svc *Service) fetchMeetingResults(search *meetingSearch) {
 	login := svc.device.CurrentLogin()
 	ctx, cancel := context.WithCancel(login.Context)
 	search.cancel = cancel
-	search.view.IsSearching, search.view.ErrorCode = true, ""
-	filter, phrase, from := search.view.Filter, search.view.Phrase, search.nextOffset
+	search.view.IsSearching = true
+	search.view.ErrorCode = ""
+	filter := search.view.Filter
+	phrase := search.view.Phrase
+	from := search.nextOffset
 	svc.device.Go(func() {
 		defer cancel()
 		err := device.NewError(session.CodeNetwork)
@@ -214,14 +220,17 @@ func (svc *Service) fetchMeetingResults(search *meetingSearch) {
 		}
 		if session.CodeOf(err) == session.CodeNetwork && ctx.Err() == nil {
 			svc.findMeetingsOffline(ctx, login.Session, search)
-			found, err = protocol.MeetingSearchResponse{}, nil
+			found = protocol.MeetingSearchResponse{}
+			err = nil
 		}
 		then := map[string]meeting.State{}
 		for _, m := range found.Meetings {
 			then[m.Meeting.ID], _ = login.Session.CachedMeeting(m.Meeting.ID)
 		}
 		svc.updateMeetingSearch(ctx, search, func() {
-			search.view.IsSearching, search.view.HasMore, search.nextOffset = false, found.Next > from, found.Next
+			search.view.IsSearching = false
+			search.view.HasMore = found.Next > from
+			search.nextOffset = found.Next
 			search.view.Meetings = append(search.view.Meetings, found.Meetings...)
 			maps.Copy(search.meetingStatesAtSearch, then)
 			if err != nil {
@@ -245,7 +254,10 @@ func (svc *Service) updateMeetingSearch(ctx context.Context, search *meetingSear
 // findMeetingsOffline searches the cached meetings, newest first, and adds each match to the results as soon as it is
 // found. For a meeting that is not cached, it searches only the meeting's entry in the meeting list.
 func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session, search *meetingSearch) {
-	svc.updateMeetingSearch(ctx, search, func() { search.view.SearchedCacheOnly, search.view.Meetings = true, nil })
+	svc.updateMeetingSearch(ctx, search, func() {
+		search.view.SearchedCacheOnly = true
+		search.view.Meetings = nil
+	})
 	view := svc.device.SessionView()
 	for _, line := range searchOrder(view) {
 		if ctx.Err() != nil {
@@ -274,7 +286,8 @@ func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session,
 				if at < 0 || one.IsNear() {
 					at = len(search.view.Meetings)
 				}
-				search.view.Meetings, search.meetingStatesAtSearch[line.ID] = slices.Insert(search.view.Meetings, at, one), m
+				search.view.Meetings = slices.Insert(search.view.Meetings, at, one)
+				search.meetingStatesAtSearch[line.ID] = m
 			})
 		}
 	}
@@ -301,7 +314,8 @@ type searchableFile struct {
 func searchableFiles(m meeting.State, view session.View, meetingID string) (out []searchableFile) {
 	seen := map[string]bool{}
 	add := func(item meeting.ItemID, hash string, pages int, at protocol.MeetingHit) {
-		if at.In = protocol.HitInPage; !seen[hash] && !index.IsWithdrawn(m, view.Roster.ErasedFiles, at) {
+		at.In = protocol.HitInPage
+		if !seen[hash] && !index.IsWithdrawn(m, view.Roster.ErasedFiles, at) {
 			out = append(out, searchableFile{session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, pages, at})
 		}
 		seen[hash] = true
@@ -330,8 +344,13 @@ func addCachedPageHits(ctx context.Context, s *session.Session, files []searchab
 				continue
 			}
 			if places, _ := searchPageText(data, q); len(places) > 0 {
-				hit, at := file.location, places[0]
-				hit.Page, hit.Before, hit.Match, hit.After, hit.Near = page, at.Before, at.Match, at.After, at.Near
+				hit := file.location
+				at := places[0]
+				hit.Page = page
+				hit.Before = at.Before
+				hit.Match = at.Match
+				hit.After = at.After
+				hit.Near = at.Near
 				hits = protocol.ExactHitsFirst(append(hits, hit), protocol.MaxMeetingHits)
 				match.Pages++
 			}

@@ -10,12 +10,14 @@ import (
 // View returns the view model of the reader for a meeting.
 func (svc *Service) View(meetingID string) View {
 	svc.mu.Lock()
-	f, history := svc.updateFollowState(meetingID), *svc.navigationOf(meetingID)
+	f := svc.updateFollowState(meetingID)
+	history := *svc.navigationOf(meetingID)
 	svc.mu.Unlock()
 	v := svc.device.SessionView()
 	out := readerView(v, meetingID, f, svc.device.Now())
 	out.OtherSitting = agenda.NewMeetingContext(v, meetingID, svc.device.Now()).OtherSitting()
-	out.CanGoBack, out.CanGoForward = len(history.backStack) > 0, len(history.forwardStack) > 0
+	out.CanGoBack = len(history.backStack) > 0
+	out.CanGoForward = len(history.forwardStack) > 0
 	out.UserPresentedInCurrentItem = svc.agenda.WasLastPresentedByUser(meetingID, v.Meetings[meetingID].Current)
 	return svc.withBookmarks(meetingID, out)
 }

@@ -91,7 +91,8 @@ func (svc *Service) takeUnsyncedPositions(meetingID string) map[meeting.LayerID]
 		p.syncTimer.Stop()
 	}
 	out := p.unsyncedPositions
-	p.unsyncedPositions, p.syncedAt = map[meeting.LayerID]meeting.PageRef{}, svc.device.Now()
+	p.unsyncedPositions = map[meeting.LayerID]meeting.PageRef{}
+	p.syncedAt = svc.device.Now()
 	return out
 }
 
@@ -181,7 +182,8 @@ func (svc *Service) positionInLatestVersion(meetingID string, pos agenda.Positio
 	defer svc.mu.Unlock()
 	d, _ := svc.device.SessionView().Meetings[meetingID].Contents[pos.Item].Document(pos.Place.Document)
 	_, near := svc.agenda.MapPageToVersion(meetingID, agenda.LayerAt(pos), pos.Place.Version, pos.Place.Page, d.LatestVersion().Number)
-	pos.Place.Version, pos.Place.Page = 0, min(max(near, 1), d.LatestVersion().Pages)
+	pos.Place.Version = 0
+	pos.Place.Page = min(max(near, 1), d.LatestVersion().Pages)
 	return pos
 }
 
@@ -235,7 +237,8 @@ func (svc *Service) ToggleBookmark(meetingID string, pos agenda.Position) (err e
 		return svc.SetBookmark(meetingID, pos, true)
 	}
 	for _, mark := range there { // remove each bookmark from the version it was set on
-		pos.Place.Version, pos.Place.Page = mark.Version, mark.Page
+		pos.Place.Version = mark.Version
+		pos.Place.Page = mark.Page
 		err = cmp.Or(err, svc.SetBookmark(meetingID, pos, false))
 	}
 	return err

@@ -76,7 +76,8 @@ type lockCheckingDevice struct {
 }
 
 func (w *lockCheckingDevice) SubmitInk(meetingID string, layerID meeting.LayerID, private bool, cmd meeting.Command) error {
-	if w.submitCount++; w.service.syncMu.TryLock() {
+	w.submitCount++
+	if w.service.syncMu.TryLock() {
 		w.service.syncMu.Unlock()
 		w.t.Error("a later position could be sent before this one")
 	}

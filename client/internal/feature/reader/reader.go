@@ -23,16 +23,20 @@ func (c meetingContext) placeView(f PresenterFollowState) View {
 func readerView(v session.View, meetingID string, f PresenterFollowState, deviceTime time.Time) View {
 	c := newMeetingContext(v, meetingID, deviceTime)
 	out := c.placeView(f)
-	out.Status, out.Phase, out.Waiting = c.Status(), c.State.Phase, c.WaitingForChair()
+	out.Status = c.Status()
+	out.Phase = c.State.Phase
+	out.Waiting = c.WaitingForChair()
 	c.fillPresenterActions(&out)
 	c.fillReadAheadLimit(&out)
-	out.Followers, out.HasFollowerCounts = v.Followers[protocol.ItemStream(meetingID, string(c.State.Current))], c.hasFollowerCounts()
+	out.Followers = v.Followers[protocol.ItemStream(meetingID, string(c.State.Current))]
+	out.HasFollowerCounts = c.hasFollowerCounts()
 	if f.Position().IsZero() {
 		return out
 	}
 	pos := f.Position()
 	out.ItemRow = c.BuildItemRow(pos.Item)
-	if s := c.State; s.Phase == meeting.Open && s.Current != "" && s.Items[pos.Item].State == meeting.Done && f.PresentedPosition().IsZero() {
+	s := c.State
+	if s.Phase == meeting.Open && s.Current != "" && s.Items[pos.Item].State == meeting.Done && f.PresentedPosition().IsZero() {
 		out.ItemMovedOnTo = s.ItemNumber(s.Current)
 	}
 	out.IsInPresentedDocument = pos.Item == f.PresentedPosition().Item && pos.Place.Document == f.PresentedPosition().Place.Document && pos.Place.Version == f.PresentedPosition().Place.Version
@@ -67,12 +71,16 @@ func (c meetingContext) fillDocument(out *View) {
 	d, _ := c.State.Contents[pos.Item].Document(pos.Place.Document)
 	shown, _ := d.Version(pos.Place.Version)
 	out.Document = c.BuildDocumentRow(pos.Item, d)
-	out.DocumentHash, out.Page, out.PageCount = shown.Hash, pos.Place.Page, shown.Pages
-	if out.IsErased = c.View.Roster.ErasedFiles[shown.Hash]; out.IsErased || out.Document.WithheldCode != "" {
+	out.DocumentHash = shown.Hash
+	out.Page = pos.Place.Page
+	out.PageCount = shown.Pages
+	out.IsErased = c.View.Roster.ErasedFiles[shown.Hash]
+	if out.IsErased || out.Document.WithheldCode != "" {
 		out.DocumentHash = ""
 	}
 	out.HasNewerVersion = d.LatestVersion().Number > shown.Number
-	out.HasPreviousPage, out.HasNextPage = out.Page > 1, out.Page < out.PageCount
+	out.HasPreviousPage = out.Page > 1
+	out.HasNextPage = out.Page < out.PageCount
 }
 
 // BackToPresenterLabelKeys returns the translation keys and arguments for the button that resumes following.

@@ -15,7 +15,8 @@ func TestReaderViewCountsPresenterRequests(t *testing.T) {
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-	if r := readerView(m.View("tuong"), "m", PresenterFollowState{}, agendatest.CommandTime); r.Phase != meeting.Open || r.Waiting.PresenterRequests != 0 {
+	r := readerView(m.View("tuong"), "m", PresenterFollowState{}, agendatest.CommandTime)
+	if r.Phase != meeting.Open || r.Waiting.PresenterRequests != 0 {
 		t.Errorf("%+v", r)
 	}
 	if readerView(m.View("tuong"), "m", PresenterFollowState{}, agendatest.CommandTime).CanRequestPresenterRole {

@@ -24,7 +24,8 @@ type recognitionLoad struct {
 // Recognition returns how far the server is with the scanned pages of a document version, as last known. As long as it
 // is called and pages are pending, it asks the server regularly, and the device notifies its subscribers.
 func (svc *Service) Recognition(meetingID string, item meeting.ItemID, hash string) protocol.Recognition {
-	login, allowed := svc.device.CurrentLogin(), hasVersion(svc.device.SessionView().Meetings[meetingID], item, hash)
+	login := svc.device.CurrentLogin()
+	allowed := hasVersion(svc.device.SessionView().Meetings[meetingID], item, hash)
 	if login == nil || !allowed {
 		return protocol.Recognition{}
 	}

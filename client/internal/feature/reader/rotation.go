@@ -34,7 +34,8 @@ func (svc *Service) RotateDocument(hash string) {
 	if len(svc.quarterTurnsByHash) >= maxSavedRotations {
 		clear(svc.quarterTurnsByHash)
 	}
-	if svc.quarterTurnsByHash[hash] = next; next == 0 {
+	svc.quarterTurnsByHash[hash] = next
+	if next == 0 {
 		delete(svc.quarterTurnsByHash, hash)
 	}
 	rotations := maps.Clone(svc.quarterTurnsByHash)

@@ -154,17 +154,23 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 		return SearchView{}
 	}
 	view := svc.device.SessionView()
-	v, m := search.view, view.Meetings[meetingID]
+	v := search.view
+	m := view.Meetings[meetingID]
 	issued := issuedVersions(m, view.Me.ID)
 	for _, h := range search.hits {
 		if view.Roster.ErasedFiles[h.Hash] || view.IsFileWithheld(h.Hash) || handlingOf(m, h.Position.Item, h.Hash).IsConfidential() {
 			continue
 		}
 		group := DocumentSearchHits{Hash: h.Hash}
-		if d, ok := m.Contents[h.Position.Item].Document(h.Position.Place.Document); ok && agenda.ResolvePosition(m, h.Position) == h.Position {
-			group.Item, group.ItemNumber, group.Document, group.Title = h.Position.Item, m.ItemNumber(h.Position.Item), d.ID, d.Title
+		d, ok := m.Contents[h.Position.Item].Document(h.Position.Place.Document)
+		if ok && agenda.ResolvePosition(m, h.Position) == h.Position {
+			group.Item = h.Position.Item
+			group.ItemNumber = m.ItemNumber(h.Position.Item)
+			group.Document = d.ID
+			group.Title = d.Title
 		} else if at := slices.IndexFunc(issued, func(o meeting.OfficialVersion) bool { return o.SearchableFile().Hash == h.Hash }); at >= 0 {
-			h.Official, group.Title = issued[at].Ref, m.OfficialTitleWithSubject(issued[at])
+			h.Official = issued[at].Ref
+			group.Title = m.OfficialTitleWithSubject(issued[at])
 		} else {
 			continue
 		}
@@ -270,7 +276,11 @@ func (svc *Service) searchCache(ctx context.Context, s *session.Session, meeting
 	view := svc.device.SessionView()
 	m := view.Meetings[meetingID]
 	svc.mu.Lock()
-	search.view.SearchedCacheOnly, search.hits, search.unsearchable, search.view.HasMore, search.view.UnindexedPageCount = true, nil, nil, false, 0
+	search.view.SearchedCacheOnly = true
+	search.hits = nil
+	search.unsearchable = nil
+	search.view.HasMore = false
+	search.view.UnindexedPageCount = 0
 	svc.mu.Unlock()
 	seen := map[string]bool{}
 	for _, item := range m.Agenda {
@@ -294,7 +304,8 @@ func (svc *Service) searchCache(ctx context.Context, s *session.Session, meeting
 		}
 	}
 	for _, v := range issuedVersions(m, view.Me.ID) {
-		file, scope := v.SearchableFile(), search.view.Scope
+		file := v.SearchableFile()
+		scope := search.view.Scope
 		pos := agenda.Position{Item: v.Ref.RouteItem(), Place: meeting.PageRef{Version: v.Version.Version}}
 		if wanted := scope.Hash == "" && (scope.Item == "" || scope.Item == pos.Item); wanted &&
 			!svc.searchCachedDocument(ctx, s, meetingID, search, pos, meeting.Version{Hash: file.Hash, Pages: file.Pages}) {
@@ -347,8 +358,10 @@ func (svc *Service) searchCachedDocument(ctx context.Context, s *session.Session
 
 // searchOwnCachedTexts searches the user's notes, questions and opinions as the device knows them.
 func (svc *Service) searchOwnCachedTexts(ctx context.Context, meetingID string, search *documentSearch) {
-	view, scope := svc.device.SessionView(), search.view.Scope
-	m, author := view.Meetings[meetingID], index.Author{Person: view.Me.ID, Notes: view.Notes[meetingID].TypedNotes(), Item: scope.Item, Hash: scope.Hash}
+	view := svc.device.SessionView()
+	scope := search.view.Scope
+	m := view.Meetings[meetingID]
+	author := index.Author{Person: view.Me.ID, Notes: view.Notes[meetingID].TypedNotes(), Item: scope.Item, Hash: scope.Hash}
 	own := index.New(m).FindOwn(m, author, search.query, protocol.MaxHits)
 	svc.updateSearch(ctx, meetingID, search, func() { search.view.Own = own })
 }

@@ -42,10 +42,15 @@ func (svc *Service) onLoginStart(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.login = login
-	svc.followStateByMeeting, svc.subscribedLayerByMeeting, svc.documentLoads = map[string]PresenterFollowState{}, map[string]meeting.LayerID{}, map[string]*documentLoadResult{}
-	svc.meetingSearch, svc.letterheadsByHash = nil, map[string]*letterheadLoad{}
-	svc.recognitionsByHash, svc.changes = map[string]*recognitionLoad{}, nil
-	svc.searchByMeeting, svc.navigationByMeeting = map[string]*documentSearch{}, map[string]*navigationState{}
+	svc.followStateByMeeting = map[string]PresenterFollowState{}
+	svc.subscribedLayerByMeeting = map[string]meeting.LayerID{}
+	svc.documentLoads = map[string]*documentLoadResult{}
+	svc.meetingSearch = nil
+	svc.letterheadsByHash = map[string]*letterheadLoad{}
+	svc.recognitionsByHash = map[string]*recognitionLoad{}
+	svc.changes = nil
+	svc.searchByMeeting = map[string]*documentSearch{}
+	svc.navigationByMeeting = map[string]*navigationState{}
 }
 
 // onChange moves a following reader to the presenter's page. It also updates the annotation layer subscriptions and
@@ -70,7 +75,8 @@ func (svc *Service) onChange(login *device.Login) {
 	for id, m := range v.Meetings {
 		f := svc.updateFollowState(id)
 		if at := agenda.LayerAt(f.Position()); svc.subscribedLayerByMeeting[id] != at {
-			svc.subscribedLayerByMeeting[id], layers[id] = at, at
+			svc.subscribedLayerByMeeting[id] = at
+			layers[id] = at
 		}
 		if login.IsMeetingDisplayed(id) && m.Current != "" && m.MaySeeItem(v.Me.ID, m.Current) {
 			reports = append(reports, place{id, m.Current, f.IsFollowing()})

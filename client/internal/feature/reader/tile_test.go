@@ -24,7 +24,8 @@ func TestTileFromCoarserTile(t *testing.T) {
 				t.Fatalf("no tile %v", at)
 			}
 			c := got.RGBAAt(256, 256)
-			wantX, wantY := (bounds.Min.X+256)>>n%512/2, (bounds.Min.Y+256)>>n%512/2
+			wantX := (bounds.Min.X + 256) >> n % 512 / 2
+			wantY := (bounds.Min.Y + 256) >> n % 512 / 2
 			if absDiff(c.R, uint8(wantX)) > 2 || absDiff(c.G, uint8(wantY)) > 2 {
 				t.Errorf("%d zoom levels down, tile %v: %v, want %d %d", n, at, c, wantX, wantY)
 			}

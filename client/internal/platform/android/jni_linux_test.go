@@ -30,7 +30,8 @@ func TestLocksOnOpenJDK(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	dir, include := t.TempDir(), filepath.Join(javac, "../../include")
+	dir := t.TempDir()
+	include := filepath.Join(javac, "../../include")
 	library := filepath.Join(dir, "liblocks.so")
 	run("gcc", "-Wall", "-Werror", "-shared", "-fPIC", "-I"+include, "-I"+include+"/linux", "-o", library, "testdata/bridge.c")
 	run("javac", "-d", dir, "testdata/Context.java", "testdata/WifiManager.java", "testdata/PowerManager.java", "testdata/LockTest.java")

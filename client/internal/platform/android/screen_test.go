@@ -19,7 +19,8 @@ func TestScreenStaysOnOnlyWhenNeededInForeground(t *testing.T) {
 		{s.SetNeeded, false, 0},
 		{s.SetNeeded, false, 0},
 	} {
-		if step.set(step.value); held != step.want {
+		step.set(step.value)
+		if held != step.want {
 			t.Fatalf("step %d: %d locks are held, want %d", i, held, step.want)
 		}
 	}

@@ -92,7 +92,8 @@ func (t *Tracker) Show(depth int, address string) {
 // LoadPage calls load, which starts to load another page, once no move is in progress. The tracker then leaves the history
 // alone until the user moves in it, because a move would cancel the loading.
 func (t *Tracker) LoadPage(load func()) {
-	if t.loadPage = load; !t.moving {
+	t.loadPage = load
+	if !t.moving {
 		load()
 	}
 }
@@ -100,8 +101,11 @@ func (t *Tracker) LoadPage(load func()) {
 // Moved handles the browser's popstate event. If the user went back, it calls goBack, which reports whether the client
 // had anywhere to go back to; if not, the browser leaves the page. Call Show afterwards.
 func (t *Tracker) Moved(to Entry, goBack func() bool) {
-	from, wasOwnMove := t.current.Index, t.moving
-	t.current, t.moving, t.leaving = to, false, false
+	from := t.current.Index
+	wasOwnMove := t.moving
+	t.current = to
+	t.moving = false
+	t.leaving = false
 	t.lastIndex = max(t.lastIndex, to.Index)
 	if wasOwnMove && t.loadPage != nil {
 		t.loadPage()
@@ -110,7 +114,8 @@ func (t *Tracker) Moved(to Entry, goBack func() bool) {
 	t.loadPage = nil
 	switch {
 	case to.Index < 0: // a bookmark or an edited address; the browser has dropped the later entries
-		t.request, t.lastIndex = to.Address, from+1
+		t.request = to.Address
+		t.lastIndex = from + 1
 		t.replace(Entry{from + 1, to.Address, true})
 	case wasOwnMove:
 	case to.Index > from:

@@ -21,7 +21,8 @@ func Listen(onMoved func(to Entry)) *Tracker {
 func currentEntry() Entry {
 	e := Entry{Index: -1, Address: strings.TrimPrefix(js.Global().Get("location").Get("hash").String(), "#")}
 	if state := js.Global().Get("history").Get("state"); state.Type() == js.TypeObject && state.Get("index").Type() == js.TypeNumber {
-		e.Index, e.IsRequest = state.Get("index").Int(), state.Get("request").Truthy()
+		e.Index = state.Get("index").Int()
+		e.IsRequest = state.Get("request").Truthy()
 	}
 	return e
 }

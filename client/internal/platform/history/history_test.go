@@ -22,7 +22,8 @@ func newTab(address string) *fakeTab {
 }
 
 func (b *fakeTab) load() {
-	b.tracker, b.screens = NewTracker(b, b.entries[b.at]), []string{""}
+	b.tracker = NewTracker(b, b.entries[b.at])
+	b.screens = []string{""}
 	b.settle()
 }
 
@@ -53,7 +54,8 @@ func (b *fakeTab) settle() {
 		if len(b.moves) == 0 {
 			return
 		}
-		b.at, b.moves = b.at+b.moves[0], b.moves[1:]
+		b.at = b.at + b.moves[0]
+		b.moves = b.moves[1:]
 		if b.at >= 0 {
 			b.tracker.Moved(b.entries[b.at], b.goBack)
 		}
@@ -76,14 +78,16 @@ func TestBackGoesBackOneStepAtATime(t *testing.T) {
 	b.dialog = true
 	pushes := b.pushes
 	for _, want := range []string{"/reader", "/agenda", ""} {
-		if b.press(-1); b.at < 0 || b.entries[b.at].Address != want {
+		b.press(-1)
+		if b.at < 0 || b.entries[b.at].Address != want {
 			t.Fatalf("at entry %d of %v, want the address %q", b.at, b.entries, want)
 		}
 	}
 	if b.pushes != pushes {
 		t.Error("an entry was added without a user gesture")
 	}
-	if b.press(-1); b.at >= 0 {
+	b.press(-1)
+	if b.at >= 0 {
 		t.Error("Back on the first screen does not leave the page")
 	}
 }
@@ -92,10 +96,12 @@ func TestClosingAScreenInTheClientIsNotTakenForBack(t *testing.T) {
 	b := newTab("")
 	b.open("/agenda", "/reader")
 	b.screens = b.screens[:2]
-	if b.settle(); len(b.screens) != 2 || b.entries[b.at].Address != "/agenda" {
+	b.settle()
+	if len(b.screens) != 2 || b.entries[b.at].Address != "/agenda" {
 		t.Errorf("screens %q at %v", b.screens, b.entries[b.at])
 	}
-	if b.press(1); b.tracker.TakeRequest() != "/reader" {
+	b.press(1)
+	if b.tracker.TakeRequest() != "/reader" {
 		t.Error("Forward does not ask for the closed screen")
 	}
 }
@@ -107,12 +113,14 @@ func TestOnlyTheUsersAddressesAreRequests(t *testing.T) {
 		t.Errorf("requests %q and %q", first, second)
 	}
 	b.open("/agenda")
-	if b.load(); b.tracker.TakeRequest() != "" {
+	b.load()
+	if b.tracker.TakeRequest() != "" {
 		t.Error("after a reload, the client's own address is a request")
 	}
 	b.Push(Entry{Index: -1, Address: "/typed"})
 	b.tracker.Moved(b.entries[b.at], b.goBack)
-	if b.settle(); b.tracker.TakeRequest() != "/typed" {
+	b.settle()
+	if b.tracker.TakeRequest() != "/typed" {
 		t.Error("a typed address is not a request")
 	}
 }
@@ -121,12 +129,14 @@ func TestNoMoveCancelsTheLoadingOfAnotherPage(t *testing.T) {
 	for _, isMoving := range []bool{false, true} {
 		b := newTab("")
 		b.open("/polls", "/poll")
-		if b.screens = b.screens[:1]; isMoving {
+		b.screens = b.screens[:1]
+		if isMoving {
 			b.tracker.Show(1, "")
 		}
 		loads, at := 0, 0
 		b.tracker.LoadPage(func() { loads, at = loads+1, b.at+len(b.moves) })
-		if b.settle(); loads != 1 || b.at != at {
+		b.settle()
+		if loads != 1 || b.at != at {
 			t.Errorf("moving %v: %d loads at entry %d, and now at %d", isMoving, loads, at, b.at)
 		}
 	}

@@ -24,7 +24,8 @@ func (BrowserFetch) CloseIdleConnections() {}
 func (BrowserFetch) Do(r *Request) (resp *Response, err error) {
 	defer func() {
 		if e := recover(); e != nil { // synchronous JavaScript exception, e.g. an invalid header
-			resp, err = nil, fmt.Errorf("fetch: %v", e)
+			resp = nil
+			err = fmt.Errorf("fetch: %v", e)
 		}
 	}()
 	body, err := readRequestBody(r)
@@ -132,12 +133,14 @@ func (c *streamBody) readChunk() {
 	case step.Get("done").Bool():
 		c.end(io.EOF)
 	default:
-		c.chunk, c.offset = step.Get("value"), 0
+		c.chunk = step.Get("value")
+		c.offset = 0
 	}
 }
 
 func (c *streamBody) end(err error) {
-	c.err, c.chunk = err, js.Undefined()
+	c.err = err
+	c.chunk = js.Undefined()
 	c.stopAbortOnCancel()
 }
 

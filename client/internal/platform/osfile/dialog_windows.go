@@ -98,7 +98,8 @@ func (d Dialog) chooseFiles(buffer []uint16) ([]string, error) {
 	function := "GetOpenFileNameW"
 	switch d.Kind {
 	case Save:
-		function, request.defaultExtension = "GetSaveFileNameW", wide(strings.TrimPrefix(filepath.Ext(d.Name), "."))
+		function = "GetSaveFileNameW"
+		request.defaultExtension = wide(strings.TrimPrefix(filepath.Ext(d.Name), "."))
 		request.flags |= ofnOverwritePrompt
 	case OpenMany:
 		request.flags |= ofnFileMustExist | ofnAllowMultiSelect
@@ -119,7 +120,8 @@ func (d Dialog) chooseFiles(buffer []uint16) ([]string, error) {
 	}
 	var paths []string
 	for end := slices.Index(rest, 0); end > 0; end = slices.Index(rest, 0) {
-		paths, rest = append(paths, filepath.Join(first, windows.UTF16ToString(rest))), rest[end+1:]
+		paths = append(paths, filepath.Join(first, windows.UTF16ToString(rest)))
+		rest = rest[end+1:]
 	}
 	return paths, nil
 }

@@ -50,7 +50,8 @@ func (b *bitmap) Upload() {
 		return
 	}
 	gl := webGL()
-	target, rgba := gl.Get("TEXTURE_2D"), gl.Get("RGBA")
+	target := gl.Get("TEXTURE_2D")
+	rgba := gl.Get("RGBA")
 	b.texture = gl.Call("createTexture")
 	gl.Call("bindTexture", target, b.texture)
 	for _, p := range [][2]string{{"TEXTURE_MIN_FILTER", "LINEAR"}, {"TEXTURE_WRAP_S", "CLAMP_TO_EDGE"}, {"TEXTURE_WRAP_T", "CLAMP_TO_EDGE"}} {
@@ -68,11 +69,14 @@ func (b *bitmap) Read(area image.Rectangle) *image.RGBA {
 		js.CopyBytesToGo(out.Pix, b.array)
 		return out
 	}
-	if b.Upload(); !b.texture.Truthy() {
+	b.Upload()
+	if !b.texture.Truthy() {
 		return nil
 	}
-	gl, array := webGL(), js.Global().Get("Uint8Array").New(len(out.Pix))
-	target, framebuffer := gl.Get("FRAMEBUFFER"), gl.Call("createFramebuffer")
+	gl := webGL()
+	array := js.Global().Get("Uint8Array").New(len(out.Pix))
+	target := gl.Get("FRAMEBUFFER")
+	framebuffer := gl.Call("createFramebuffer")
 	gl.Call("bindFramebuffer", target, framebuffer)
 	gl.Call("framebufferTexture2D", target, gl.Get("COLOR_ATTACHMENT0"), gl.Get("TEXTURE_2D"), b.texture, 0)
 	gl.Call("readPixels", area.Min.X, area.Min.Y, area.Dx(), area.Dy(), gl.Get("RGBA"), gl.Get("UNSIGNED_BYTE"), array)
@@ -89,7 +93,8 @@ func (b *bitmap) Release() {
 	if b.texture.Truthy() {
 		webGL().Call("deleteTexture", b.texture)
 	}
-	b.array, b.texture = js.Undefined(), js.Undefined()
+	b.array = js.Undefined()
+	b.texture = js.Undefined()
 }
 
 // freeArray frees the memory of a typed array, if there is one. The browser would otherwise keep it until Go has

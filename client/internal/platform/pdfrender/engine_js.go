@@ -192,7 +192,9 @@ func (e *workerEngine) callWithDocument(ctx context.Context, doc Document, messa
 
 // readIntoArray copies the file to a Uint8Array piece by piece, because the Go heap never shrinks.
 func readIntoArray(doc Document) (js.Value, error) {
-	array, in, buffer := js.Global().Get("Uint8Array").New(doc.SizeBytes), doc.Open(), make([]byte, 64<<10)
+	array := js.Global().Get("Uint8Array").New(doc.SizeBytes)
+	in := doc.Open()
+	buffer := make([]byte, 64<<10)
 	for at := int64(0); at < doc.SizeBytes; {
 		n, err := io.ReadFull(in, buffer[:min(int64(len(buffer)), doc.SizeBytes-at)])
 		if err != nil {
@@ -258,7 +260,8 @@ func (e *workerEngine) exchange(ctx context.Context, message map[string]any) (js
 func (e *workerEngine) replaceWorker(late *worker, done chan<- struct{}) {
 	defer close(done)
 	next := e.startWorker()
-	started, retry := next.started, (<-chan time.Time)(nil)
+	started := next.started
+	retry := (<-chan time.Time)(nil)
 	for {
 		select {
 		case reply := <-late.replies:
@@ -272,7 +275,8 @@ func (e *workerEngine) replaceWorker(late *worker, done chan<- struct{}) {
 				return
 			}
 			next.terminate()
-			started, retry = nil, time.After(timeoutSeconds*time.Second)
+			started = nil
+			retry = time.After(timeoutSeconds * time.Second)
 		case <-retry:
 			next = e.startWorker()
 			started = next.started

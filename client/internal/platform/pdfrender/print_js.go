@@ -59,7 +59,8 @@ func renderToImageElement(ctx context.Context, engine Engine, doc Document, page
 		return js.Undefined(), ErrUnavailable
 	}
 	window := js.Global()
-	canvas, img := window.Get("document").Call("createElement", "canvas"), window.Get("Image").New()
+	canvas := window.Get("document").Call("createElement", "canvas")
+	img := window.Get("Image").New()
 	canvas.Set("width", b.size.X)
 	canvas.Set("height", b.size.Y)
 	pixels := window.Get("Uint8ClampedArray").New(b.array.Get("buffer"), b.array.Get("byteOffset"), b.array.Length())

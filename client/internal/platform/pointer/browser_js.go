@@ -205,11 +205,13 @@ func (b *Browser) activeReceiver() func(Event) {
 }
 
 func (b *Browser) pointerDown(event js.Value) {
-	e, onInput := toEvent(event, Down), isNativeInput(event)
+	e := toEvent(event, Down)
+	onInput := isNativeInput(event)
 	if b.palms.isPalm(e) {
 		return
 	}
-	if b.lastKind = e.Kind; onInput && e.Kind == KindMouse {
+	b.lastKind = e.Kind
+	if onInput && e.Kind == KindMouse {
 		return
 	}
 	c, claimed := b.addContact(e, onInput)
@@ -411,7 +413,8 @@ func toEvent(event js.Value, phase EventPhase) Event {
 	}
 	switch event.Get("pointerType").String() {
 	case "touch":
-		e.Kind, e.ContactSize = KindFinger, float32(max(event.Get("width").Float(), event.Get("height").Float()))
+		e.Kind = KindFinger
+		e.ContactSize = float32(max(event.Get("width").Float(), event.Get("height").Float()))
 	case "pen":
 		e.Kind = KindPen
 		e.Pressure = float32(event.Get("pressure").Float())

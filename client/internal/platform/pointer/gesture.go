@@ -196,7 +196,8 @@ func (r *GestureRecognizer) handleDown(e Event) []Gesture {
 // moment.
 func (r *GestureRecognizer) handleSecondTap(t touch) []Gesture {
 	first := cmp.Or(r.pendingTap, r.expiredTap)
-	if r.expiredTap = nil; first == nil || t.start >= r.tapDeadline {
+	r.expiredTap = nil
+	if first == nil || t.start >= r.tapDeadline {
 		return nil
 	}
 	if distanceSquared(first.X-t.x, first.Y-t.y) > doubleTapDistance*doubleTapDistance {
@@ -233,7 +234,8 @@ func (r *GestureRecognizer) handleMove(e Event) []Gesture {
 	case pinching:
 		middle, spread := r.fingerMidpointAndDistance(e.Time)
 		g := Gesture{Kind: Pinch, PointerKind: t.kind, X: middle.x, Y: middle.y, DX: middle.x - r.midpoint.x, DY: middle.y - r.midpoint.y, Scale: spread / r.fingerDistance}
-		r.midpoint, r.fingerDistance = middle, spread
+		r.midpoint = middle
+		r.fingerDistance = spread
 		return []Gesture{g}
 	default:
 		return nil
@@ -278,7 +280,9 @@ func (r *GestureRecognizer) handleUp(e Event) []Gesture {
 	case pinching:
 		// One finger of the pinch has lifted. The finger that is still down now starts a pan gesture.
 		rest := &r.touches[0]
-		rest.startX, rest.startY, rest.start = rest.x, rest.y, e.Time
+		rest.startX = rest.x
+		rest.startY = rest.y
+		rest.start = e.Time
 		end := Gesture{Kind: PinchEnd, PointerKind: t.kind, X: r.midpoint.x, Y: r.midpoint.y, Scale: 1}
 		return append([]Gesture{end}, r.startPan(*rest, rest.x, rest.y, e.Time)...)
 	default:
@@ -291,7 +295,8 @@ func (r *GestureRecognizer) handleTap(t touch, at time.Duration) []Gesture {
 	if !r.DetectDoubleTap {
 		return []Gesture{g}
 	}
-	r.pendingTap, r.tapDeadline = &g, at+doubleTapTimeout
+	r.pendingTap = &g
+	r.tapDeadline = at + doubleTapTimeout
 	return nil
 }
 
@@ -303,8 +308,10 @@ func (r *GestureRecognizer) endPan(t touch, e Event) Gesture {
 	g.IsLifted = true
 	g.VX, g.VY = endVelocity(r.panSamples, positionSample{t.x, t.y, e.Time})
 	dx, dy := t.x-t.startX, t.y-t.startY
-	isFast, isOnward := abs(g.VX) >= minSwipeSpeed, (g.VX > 0) == (dx > 0)
-	isFlick, isLong := abs(dx) >= minSwipeDistance && isFast && isOnward, abs(dx) >= minSlowSwipeDistance && (isOnward || !isFast)
+	isFast := abs(g.VX) >= minSwipeSpeed
+	isOnward := (g.VX > 0) == (dx > 0)
+	isFlick := abs(dx) >= minSwipeDistance && isFast && isOnward
+	isLong := abs(dx) >= minSlowSwipeDistance && (isOnward || !isFast)
 	if (isFlick || isLong) && abs(dx) > 2*abs(dy) {
 		g.SwipeDirection = Left
 		if dx > 0 {

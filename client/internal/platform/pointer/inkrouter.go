@@ -98,20 +98,25 @@ func (role contactRole) route(e Event) (inkEvents, pageEvents []Event) {
 }
 
 func (r *InkRouter) down(e Event) (inkEvents, pageEvents []Event) {
-	c, writer, other := contact{first: e, last: e}, r.find(roleInk), r.find(rolePage)
+	c := contact{first: e, last: e}
+	writer := r.find(roleInk)
+	other := r.find(rolePage)
 	switch {
 	case r.StartsStroke(e):
 		inkEvents, pageEvents = r.cancel(e.Time, roleInk, rolePage, roleWaiting)
-		c.role, inkEvents = roleInk, append(inkEvents, e)
+		c.role = roleInk
+		inkEvents = append(inkEvents, e)
 		r.FingerWrites = r.FingerWrites && e.Kind != KindPen
 	case e.Kind == KindPen || r.isPalm(e):
 	case writer != nil:
 		if e.Time-writer.first.Time <= strokeCancelWindow && writer.first.Kind == KindFinger && e.Kind == KindFinger {
-			inkEvents, pageEvents = []Event{writer.event(Cancel, e.Time)}, []Event{writer.event(Down, e.Time), e}
+			inkEvents = []Event{writer.event(Cancel, e.Time)}
+			pageEvents = []Event{writer.event(Down, e.Time), e}
 			writer.role, c.role = rolePage, rolePage
 		}
 	case other == nil || !r.isPenInUse(e.Time):
-		c.role, pageEvents = rolePage, []Event{e}
+		c.role = rolePage
+		pageEvents = []Event{e}
 	case e.Time-other.first.Time <= maxTwoFingerDelay:
 		c.role = roleWaiting
 	}
@@ -120,13 +125,15 @@ func (r *InkRouter) down(e Event) (inkEvents, pageEvents []Event) {
 }
 
 func (r *InkRouter) move(c *contact, e Event) (inkEvents, pageEvents []Event) {
-	c.last, c.reach = e, max(c.reach, distance(c.first, e))
+	c.last = e
+	c.reach = max(c.reach, distance(c.first, e))
 	if role := c.role; r.hasSeenPen && r.isLarge(e) { // a hand touches with a small part first
 		c.role = roleIgnored
 		return role.route(c.event(Cancel, e.Time))
 	}
 	if second := r.find(roleWaiting); second != nil && (c == second || c.role == rolePage) && distance(c.first, e) > TapSlop {
-		if second.role = rolePage; second == c {
+		second.role = rolePage
+		if second == c {
 			return nil, []Event{c.event(Down, e.Time)}
 		}
 		return nil, []Event{second.event(Down, e.Time), e}
@@ -139,7 +146,9 @@ func (r *InkRouter) cancel(at time.Duration, roles ...contactRole) (inkEvents, p
 	for i, c := range r.contacts {
 		if slices.Contains(roles, c.role) {
 			ink, page := c.role.route(c.event(Cancel, at))
-			inkEvents, pageEvents, r.contacts[i].role = append(inkEvents, ink...), append(pageEvents, page...), roleIgnored
+			inkEvents = append(inkEvents, ink...)
+			pageEvents = append(pageEvents, page...)
+			r.contacts[i].role = roleIgnored
 		}
 	}
 	return inkEvents, pageEvents
@@ -147,7 +156,8 @@ func (r *InkRouter) cancel(at time.Duration, roles ...contactRole) (inkEvents, p
 
 func (c *contact) event(phase EventPhase, at time.Duration) Event {
 	e := c.last
-	e.Phase, e.Time = phase, at
+	e.Phase = phase
+	e.Time = at
 	return e
 }
 

@@ -16,7 +16,9 @@ func (m *MouseEventConverter) Press(x, y float32, at time.Duration) []Event {
 	if m.buttonDown {
 		return nil
 	}
-	m.buttonDown, m.x, m.y = true, x, y
+	m.buttonDown = true
+	m.x = x
+	m.y = y
 	return []Event{m.newEvent(Down, at)}
 }
 
@@ -34,7 +36,9 @@ func (m *MouseEventConverter) Release(x, y float32, at time.Duration) []Event {
 	if !m.buttonDown {
 		return nil
 	}
-	m.buttonDown, m.x, m.y = false, x, y
+	m.buttonDown = false
+	m.x = x
+	m.y = y
 	return []Event{m.newEvent(Up, at)}
 }
 

@@ -19,7 +19,8 @@ type penUse struct {
 
 func (p *penUse) notePen(e Event) {
 	if e.Kind == KindPen {
-		p.hasSeenPen, p.lastPenTime = true, e.Time
+		p.hasSeenPen = true
+		p.lastPenTime = e.Time
 	}
 }
 

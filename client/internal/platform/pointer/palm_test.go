@@ -10,7 +10,8 @@ func TestPalmFilter(t *testing.T) {
 		return Event{ID: id, Kind: KindFinger, Phase: phase, X: x, Y: 500, ContactSize: size, Time: at}
 	}
 	const ms = time.Millisecond
-	pen, palm := Event{ID: 9, Kind: KindPen, Phase: Hover}, touch(1, Down, 600, 100, 10*ms)
+	pen := Event{ID: 9, Kind: KindPen, Phase: Hover}
+	palm := touch(1, Down, 600, 100, 10*ms)
 	for name, c := range map[string]struct {
 		events []Event
 		want   bool // for the last event

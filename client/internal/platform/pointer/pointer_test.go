@@ -32,7 +32,8 @@ func TestRecognizerWithRecordedStreams(t *testing.T) {
 			for lines.Scan() {
 				line, expected, _ := strings.Cut(lines.Text(), ">")
 				for part := range strings.SplitSeq(expected, ";") {
-					if part = strings.TrimSpace(part); part != "" {
+					part = strings.TrimSpace(part)
+					if part != "" {
 						want = append(want, part)
 					}
 				}

@@ -92,10 +92,12 @@ func openDriver(library string) (*driver, error) {
 	if err != nil {
 		return nil, err
 	}
-	d, list := &driver{}, new(unsafe.Pointer)
+	d := &driver{}
+	list := new(unsafe.Pointer)
 	result := callFunction(getFunctionList, pin(d, list))
 	d.pinned.Unpin()
-	if d.functions = *list; result != 0 || d.functions == nil {
+	d.functions = *list
+	if result != 0 || d.functions == nil {
 		return nil, fmt.Errorf("signkey: %s has no function list", library)
 	}
 	driverMu.Lock()
@@ -152,7 +154,8 @@ func (d *driver) attribute(kind ulong, value []byte) []byte {
 
 // slots returns the slots that have a token.
 func (d *driver) slots() []ulong {
-	slots, count := make([]ulong, maxSlots), new(ulong(maxSlots))
+	slots := make([]ulong, maxSlots)
+	count := new(ulong(maxSlots))
 	if d.call(cGetSlotList, 1, pin(d, &slots[0]), pin(d, count)) != nil {
 		return nil
 	}
@@ -186,7 +189,8 @@ func (s tokenSession) find(attributes ...[]byte) ([]ulong, error) {
 		return nil, err
 	}
 	defer func() { _ = s.call(cFindObjectsFinal, s.handle) }() // the next call reports a broken session
-	objects, count := make([]ulong, maxObjects), new(ulong)
+	objects := make([]ulong, maxObjects)
+	count := new(ulong)
 	err := s.call(cFindObjects, s.handle, pin(s.driver, &objects[0]), maxObjects, pin(s.driver, count))
 	return objects[:min(*count, maxObjects)], err
 }

@@ -69,7 +69,8 @@ func TestTokenFailures(t *testing.T) {
 			t.Errorf("PIN %q: %v", pin, err)
 		}
 	}
-	if _, err := OpenToken(TokenCertificate{Library: certificate.Library, Fingerprint: "another person's"}, "000000"); !errors.Is(err, ErrNoToken) {
+	_, err := OpenToken(TokenCertificate{Library: certificate.Library, Fingerprint: "another person's"}, "000000")
+	if !errors.Is(err, ErrNoToken) {
 		t.Errorf("the PIN must not reach another person's token: %v", err)
 	}
 	key, err := OpenToken(certificate, signtest.PIN)

@@ -182,8 +182,10 @@ func (k *tokenKey) signWith(mechanism ulong, data []byte) ([]byte, error) {
 			return nil, err
 		}
 	}
-	signature, size := make([]byte, maxSignatureBytes), new(ulong(maxSignatureBytes))
-	if err := k.call(cSign, k.handle, pin(k.driver, &data[0]), uintptr(len(data)), pin(k.driver, &signature[0]), pin(k.driver, size)); err != nil {
+	signature := make([]byte, maxSignatureBytes)
+	size := new(ulong(maxSignatureBytes))
+	err := k.call(cSign, k.handle, pin(k.driver, &data[0]), uintptr(len(data)), pin(k.driver, &signature[0]), pin(k.driver, size))
+	if err != nil {
 		return nil, err
 	}
 	return signature[:min(*size, maxSignatureBytes)], nil

@@ -12,7 +12,8 @@ type certPool struct{}
 func (Client) exchange(ctx context.Context, url string, request []byte) (reply []byte, err error) {
 	defer func() {
 		if recover() != nil { // some browsers throw if a policy forbids the connection
-			reply, err = nil, ErrNotRunning
+			reply = nil
+			err = ErrNotRunning
 		}
 	}()
 	socket := js.Global().Get("WebSocket").New(url)

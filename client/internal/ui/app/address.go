@@ -60,7 +60,8 @@ func (a *App) Address() (address string) {
 		case taskView:
 			address = "/tasks/" + string(v.TaskID())
 		case *agendascreen.Page:
-			if address = "/meeting/" + v.MeetingID; v.Tab() != agendascreen.TabAgenda {
+			address = "/meeting/" + v.MeetingID
+			if v.Tab() != agendascreen.TabAgenda {
 				address += "/tab/" + string(v.Tab())
 			}
 		case *readerscreen.Page:
@@ -73,7 +74,8 @@ func (a *App) Address() (address string) {
 }
 
 func formatAddress(meetingID string, v reader.View) string {
-	address, at := "/meeting/"+meetingID, v.Position
+	address := "/meeting/" + meetingID
+	at := v.Position
 	if at.IsZero() {
 		return address
 	}
@@ -120,7 +122,8 @@ func (a *App) openRequestedAddress() {
 		return
 	}
 	address := cmp.Or(a.Shell.Options.History.TakeRequest(), a.pendingAddress)
-	if a.pendingAddress = ""; address != "" {
+	a.pendingAddress = ""
+	if address != "" {
 		a.openAddress(address)
 	}
 }
@@ -131,13 +134,16 @@ func (a *App) openAddress(address string) {
 	isLoading := !a.agenda.Meetings().Loaded && len(a.Shell.Views()) == 1 // the user's roles are not known yet
 	a.requestedSection = id
 	isOpen := (!isLoading || place != shell.PlaceMeetings || id == "") && a.Shell.OpenPlace(place)
-	if a.requestedSection = ""; !isOpen {
+	a.requestedSection = ""
+	if !isOpen {
 		if isLoading {
 			a.pendingAddress = address
 		}
 		return
 	}
-	a.routeLoaded, a.routeToRestore, a.skipAutoOpen = true, nil, true
+	a.routeLoaded = true
+	a.routeToRestore = nil
+	a.skipAutoOpen = true
 	switch {
 	case id == "":
 	case place == shell.PlaceMeetings && a.Shell.Options.Consoles.NewMeeting != nil && a.agenda.Meetings().CanDraft():

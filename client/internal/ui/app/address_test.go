@@ -25,7 +25,10 @@ type fakeHistory struct {
 	address, request string
 }
 
-func (h *fakeHistory) Show(depth int, address string) { h.depth, h.address = depth, address }
+func (h *fakeHistory) Show(depth int, address string) {
+	h.depth = depth
+	h.address = address
+}
 
 func (*fakeHistory) LoadPage(load func()) { load() }
 
@@ -35,15 +38,19 @@ func (h *fakeHistory) TakeRequest() (address string) {
 }
 
 func TestBookmarkOpensItsPageAfterSignIn(t *testing.T) {
-	f, o := screentest.SignedInFake(), screentest.VietnameseOptions(1)
+	f := screentest.SignedInFake()
+	o := screentest.VietnameseOptions(1)
 	h := &fakeHistory{request: "/meeting/past/item/i2/document/d1/page/6"}
-	o.History, f.CurrentSignInStage, f.MeetingsView.AutoOpenID = h, device.StageSignIn, "m"
+	o.History = h
+	f.CurrentSignInStage = device.StageSignIn
+	f.MeetingsView.AutoOpenID = "m"
 	s := screentest.New(t, f, o, screentest.TabletSize)
 	want := h.request
 	if want == "" {
 		t.Fatal("the address was taken before sign-in")
 	}
-	f.CurrentSignInStage, f.CommandErr = device.StageSignedIn, device.NewError("not_found") // not loaded yet
+	f.CurrentSignInStage = device.StageSignedIn
+	f.CommandErr = device.NewError("not_found") // not loaded yet
 	s.Update()
 	f.CommandErr = nil
 	s.Update()
@@ -52,7 +59,8 @@ func TestBookmarkOpensItsPageAfterSignIn(t *testing.T) {
 	}
 	for _, want := range []fakeHistory{{depth: 2, address: "/meeting/past"}, {depth: 1}} {
 		went := s.TryGoBack()
-		if s.Update(); !went || *h != want {
+		s.Update()
+		if !went || *h != want {
 			t.Errorf("after going back: %+v, want %+v", h, want)
 		}
 	}
@@ -82,10 +90,12 @@ func TestBackClosesADialogFirst(t *testing.T) {
 			dialog := widget.NewDialog(field, 400).WithFocus(field)
 			field.OnCancelled = dialog.Hide
 			dialog.ShowOn(s.Window.Canvas())
-			if back(s); dialog.IsShown() || len(s.Views()) != 2 {
+			back(s)
+			if dialog.IsShown() || len(s.Views()) != 2 {
 				t.Errorf("dialog shown: %t, %d screens", dialog.IsShown(), len(s.Views()))
 			}
-			if back(s); len(s.Views()) != 1 {
+			back(s)
+			if len(s.Views()) != 1 {
 				t.Errorf("%d screens after going back again", len(s.Views()))
 			}
 		})
@@ -93,7 +103,8 @@ func TestBackClosesADialogFirst(t *testing.T) {
 }
 
 func TestProgramWithoutDeskLoadsItUnlessOffline(t *testing.T) {
-	f, o := fakeWithoutAutoOpen(), screentest.VietnameseOptions(1)
+	f := fakeWithoutAutoOpen()
+	o := screentest.VietnameseOptions(1)
 	var loaded []string
 	o.Consoles.LoadDesk = func(address string) { loaded = append(loaded, address) }
 	f.MeetingsView.CanCreate = true
@@ -110,36 +121,44 @@ func TestProgramWithoutDeskLoadsItUnlessOffline(t *testing.T) {
 }
 
 func TestLoadingTheDeskReturnsToTheDocuments(t *testing.T) {
-	f, o, h := fakeWithoutAutoOpen(), screentest.VietnameseOptions(1), &fakeHistory{}
-	o.History, o.Consoles.LoadDesk = h, func(address string) { h.request = address }
+	f := fakeWithoutAutoOpen()
+	o := screentest.VietnameseOptions(1)
+	h := &fakeHistory{}
+	o.History = h
+	o.Consoles.LoadDesk = func(address string) { h.request = address }
 	f.Consultation = consultationtest.Submitted(consultationtest.Secretary)
 	f.Consultation.List = []protocol.MeetingSummary{{ID: f.Consultation.ID, Purpose: string(meeting.ForOpinions)}}
 	s := screentest.New(t, f, o, screentest.TabletSize)
 	for id, want := range map[string]string{"m": "/meeting/m/tab/documents", f.Consultation.ID: "/opinions/" + f.Consultation.ID} {
 		screentest.ScreensOf[*officialscreen.Area](s).LoadDesk(id)
-		if s.Update(); h.address != want {
+		s.Update()
+		if h.address != want {
 			t.Errorf("%s: the address is %s", id, h.address)
 		}
 	}
 }
 
 func TestTabOfAMeetingHasAnAddress(t *testing.T) {
-	h, o := &fakeHistory{request: "/meeting/m/tab/notes"}, screentest.VietnameseOptions(1)
+	h := &fakeHistory{request: "/meeting/m/tab/notes"}
+	o := screentest.VietnameseOptions(1)
 	o.History = h
 	s := screentest.New(t, screentest.SignedInFake(), o, screentest.TabletSize)
 	if !s.ShowsText(i18n.T("library.no_notes")) {
 		t.Error("the tab is not shown")
 	}
 	s.Tap(i18n.T("agenda.people"))
-	if s.RunQueuedWork(); h.address != "/meeting/m/tab/people" {
+	s.RunQueuedWork()
+	if h.address != "/meeting/m/tab/people" {
 		t.Errorf("address = %q", h.address)
 	}
 }
 
 func TestProgramWithoutDeskKeepsTheSectionOfTheAdministration(t *testing.T) {
-	f, o := fakeWithoutAutoOpen(), screentest.VietnameseOptions(1)
+	f := fakeWithoutAutoOpen()
+	o := screentest.VietnameseOptions(1)
 	var loaded []string
-	o.History, o.Consoles.LoadDesk = &fakeHistory{request: "/admin/backups"}, func(address string) { loaded = append(loaded, address) }
+	o.History = &fakeHistory{request: "/admin/backups"}
+	o.Consoles.LoadDesk = func(address string) { loaded = append(loaded, address) }
 	f.MeetingsView.CanAdminister = true
 	screentest.New(t, f, o, screentest.TabletSize).OpenPlace(shell.PlaceAdministration)
 	if !slices.Equal(loaded, []string{"/admin/backups", "/admin"}) {

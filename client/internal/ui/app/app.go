@@ -146,7 +146,8 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.VersionComparison = comparescreen.Area{Shell: s, Services: services.VersionComparison, EmbedReader: a.Reader.Embed}
 	a.Exports = exportscreen.Area{Shell: s, Services: services.Exports}
 	if s.Options.SaveStream != nil {
-		a.Agenda.OpenExports, a.Settings.OpenExports = a.Exports.Open, func() { a.Exports.Open("") }
+		a.Agenda.OpenExports = a.Exports.Open
+		a.Settings.OpenExports = func() { a.Exports.Open("") }
 	}
 	a.Projector = projectorscreen.Area{Shell: s, Services: services.Projector}
 	a.Signing = signscreen.Area{Shell: s, Services: services.Signing, PickKeyFile: filepicker.FileDialogs{Window: s.Window}.PickKeyFile}
@@ -158,7 +159,8 @@ func (a *App) connectScreenCallbacks(services Services) {
 
 // FirstView implements shell.Router.
 func (a *App) FirstView(stage device.SignInStage) shell.View {
-	a.autoOpenedMeetingID, a.consoleCheckedFor = "", ""
+	a.autoOpenedMeetingID = ""
+	a.consoleCheckedFor = ""
 	a.Covers.Clear()
 	if stage == device.StageLocked {
 		a.routeLoaded, a.isAgendaRestored = false, false // unlocking reopens the meeting and the page

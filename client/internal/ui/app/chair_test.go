@@ -44,7 +44,8 @@ type liveSitting struct {
 }
 
 func (s *liveSitting) must(err error) {
-	if s.Helper(); err != nil {
+	s.Helper()
+	if err != nil {
 		s.Fatal(err)
 	}
 }
@@ -93,7 +94,8 @@ func startSitting(t *testing.T, members int) *liveSitting {
 	}
 	s.must(c.Votes.PrepareVote(id, item, "v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive}))
 	s.waitFor("the server", func() bool { return c.Agenda.Meeting(id).Status.PendingCommands == 0 })
-	s.secretary, s.id = c, id
+	s.secretary = c
+	s.id = id
 	return s
 }
 
@@ -103,10 +105,13 @@ func TestChairNeedsFewTaps(t *testing.T) {
 }
 
 func runSitting(t *testing.T, members int, lastTapKey string) {
-	s, queue := startSitting(t, members), make(chan func(), 4096)
+	s := startSitting(t, members)
+	queue := make(chan func(), 4096)
 	uitest.App(theme.Options{})
 	defer mainthread.ReplaceRunner(func(f func()) { queue <- f })()
-	c, w, o := s.signIn(servertest.Chair), test.NewTempWindow(t, nil), screentest.VietnameseOptions(1)
+	c := s.signIn(servertest.Chair)
+	w := test.NewTempWindow(t, nil)
+	o := screentest.VietnameseOptions(1)
 	ballot := voteview.NewBallot(w.Canvas(), c.Votes, c.Drafts)
 	o.Consoles.Ballot = func(fyne.Window, func(votes.BallotView)) shell.BallotOverlay { return ballot }
 	w.Resize(uitest.ReferenceSizes[0])
@@ -123,7 +128,8 @@ func runSitting(t *testing.T, members int, lastTapKey string) {
 	tap := func(label string, isOnBallot bool) {
 		see(label)
 		time.Sleep(widget.DoubleTapGuardDelay)
-		if see(label); ballot.IsModal() != isOnBallot || !uitest.TapText(w.Canvas(), label) {
+		see(label)
+		if ballot.IsModal() != isOnBallot || !uitest.TapText(w.Canvas(), label) {
 			t.Fatalf("%q cannot be tapped", label)
 		}
 	}
@@ -146,7 +152,8 @@ func runSitting(t *testing.T, members int, lastTapKey string) {
 	})
 
 	a.Shell.GoBack()
-	if a.Shell.Update(); a.Address() != "/meeting/"+s.id {
+	a.Shell.Update()
+	if a.Address() != "/meeting/"+s.id {
 		t.Errorf("Back leads to %q", a.Address())
 	}
 }

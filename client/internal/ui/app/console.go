@@ -16,14 +16,17 @@ import (
 // connectConsoleCallbacks sets the callbacks that open the available consoles (control screens). The callback of an
 // unavailable console stays nil, which hides its button.
 func (a *App) connectConsoleCallbacks() {
-	consoles, window := a.Shell.Options.Consoles, a.Shell.Window
+	consoles := a.Shell.Options.Consoles
+	window := a.Shell.Window
 	links := shell.NavigationCallbacks{Stack: a.Shell.Host.Stack, Leave: a.Shell.Pop, OpenDocument: a.openDocumentFromConsole,
 		OpenFile: a.Reader.OpenFile, OpenMeeting: a.openMeetingOrShelf, Update: a.Shell.Update, OpenPlace: a.Shell.OpenPlace,
 		OpenOfficial:   func(id string, ref meeting.OfficialRef) { a.Official.OpenOfficial(id, ref, 0) },
 		OpenNewMeeting: func(id string, err error) { a.Agenda.Open(id); a.Shell.ShowCommandResult(err) }}
 	a.connectDesk(links)
 	if consoles.Statistics != nil {
-		if links.Header, links.IsCompact = a.Shell.Header, a.Shell.IsCompact; a.Shell.Options.SaveStream != nil {
+		links.Header = a.Shell.Header
+		links.IsCompact = a.Shell.IsCompact
+		if a.Shell.Options.SaveStream != nil {
 			links.OpenOfficeExport = func() { a.Exports.OpenOffice() }
 		}
 		a.openStatistics = func(section string) {

@@ -19,7 +19,8 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 			return f
 		}
 	}
-	o, size := screentest.VietnameseOptions(1), screentest.TabletSize
+	o := screentest.VietnameseOptions(1)
+	size := screentest.TabletSize
 	screentest.AssertNotClipped(t, []screentest.Case{
 		{"join", at(device.StageRoomList), o, size, nil},
 		{"names", at(device.StageSignIn), o, size, nil},
@@ -50,12 +51,14 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 		"other key": {func() *screentest.Fake { f := rooms(); f.RoomsView.Rooms[0].KeyMismatch = true; return f }, nil},
 		"refused": {func() *screentest.Fake {
 			f := rooms()
-			f.RoomsView.ErrorCode, f.RoomsView.MismatchedRoom = session.CodeKeyChanged, "c"
+			f.RoomsView.ErrorCode = session.CodeKeyChanged
+			f.RoomsView.MismatchedRoom = "c"
 			return f
 		}, nil},
 		"code": {func() *screentest.Fake {
 			f := names()
-			f.SignInView.IsFirstVisit, f.SignInView.KeyCode = true, "KH7Q-2M4T-XW9P"
+			f.SignInView.IsFirstVisit = true
+			f.SignInView.KeyCode = "KH7Q-2M4T-XW9P"
 			return f
 		}, nil},
 		"PIN":      {names, func(s *screentest.Harness) { s.Tap(screentest.SampleUser.Name) }},

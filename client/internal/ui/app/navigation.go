@@ -34,7 +34,8 @@ func (a *App) autoOpenMeeting() {
 		return
 	}
 	if a.skipAutoOpen {
-		a.skipAutoOpen, a.autoOpenedMeetingID = false, a.meetingIDToAutoOpen()
+		a.skipAutoOpen = false
+		a.autoOpenedMeetingID = a.meetingIDToAutoOpen()
 	}
 	if id := a.meetingIDToAutoOpen(); id != "" && id != a.autoOpenedMeetingID {
 		a.autoOpenedMeetingID = id
@@ -185,7 +186,8 @@ func (a *App) openPendingSearchHit() {
 	if t == nil {
 		return
 	}
-	item, doc := meeting.ItemID(t.hit.Item), meeting.DocumentID(t.hit.Document)
+	item := meeting.ItemID(t.hit.Item)
+	doc := meeting.DocumentID(t.hit.Document)
 	switch {
 	case meetingOrShelfOf(a.Shell.TopView()) != t.meetingID:
 		a.pendingSearchHit = nil
@@ -211,7 +213,8 @@ func (a *App) openPendingSearchHit() {
 // meetingIDToAutoOpen returns the meeting to open automatically. A meeting whose QR code was scanned has priority, if
 // the user can access it.
 func (a *App) meetingIDToAutoOpen() string {
-	v, to := a.agenda.Meetings(), a.Shell.Options.QRCodeTarget
+	v := a.agenda.Meetings()
+	to := a.Shell.Options.QRCodeTarget
 	if to.MeetingID == "" {
 		return v.AutoOpenID
 	}

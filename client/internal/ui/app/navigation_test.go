@@ -50,7 +50,8 @@ func TestSearchHitOpensPage(t *testing.T) {
 		t.Fatalf("%d hits are shown", len(rows))
 	}
 	rows[1].Tapped(nil)
-	if _, ok := s.TopView().(*agendascreen.Page); !ok || !s.HasRecordedCommand("open o0") || !s.HasRecordedCommand(`search "đầu tư" in ""`) {
+	_, ok := s.TopView().(*agendascreen.Page)
+	if !ok || !s.HasRecordedCommand("open o0") || !s.HasRecordedCommand(`search "đầu tư" in ""`) {
 		t.Fatalf("top view = %T, commands: %v", s.TopView(), f.RecordedCommands)
 	}
 	f.CommandErr = nil
@@ -98,7 +99,8 @@ func TestEachSignInStageShowsItsScreen(t *testing.T) {
 		t.Error("the name list is not shown after entering a room")
 	}
 	f.CurrentSignInStage = device.StageSignedIn
-	f.MeetingsView, f.MeetingView = screentest.SampleMeetings(), screentest.SampleMeeting()
+	f.MeetingsView = screentest.SampleMeetings()
+	f.MeetingView = screentest.SampleMeeting()
 	f.MeetingsView.AutoOpenID = "m"
 	s.Update()
 	s.ExpectCommands("open m")
@@ -124,7 +126,8 @@ func TestLeavingAMeetingThatBeganMeanwhileStopsAtHome(t *testing.T) {
 	s.Fake.MeetingsView.AutoOpenID = "m"
 	s.Update()
 	s.OpenPlace(shell.PlaceHome)
-	if s.Update(); len(s.Views()) != 1 {
+	s.Update()
+	if len(s.Views()) != 1 {
 		t.Errorf("%T opened by itself", s.TopView())
 	}
 }

@@ -7,12 +7,14 @@ import (
 )
 
 func TestPlacesTasksAndPollsHaveAddresses(t *testing.T) {
-	o, h := screentest.VietnameseOptions(1), &fakeHistory{}
+	o := screentest.VietnameseOptions(1)
+	h := &fakeHistory{}
 	o.History = h
 	s := screentest.New(t, fakeWithoutAutoOpen(), o, screentest.TabletSize)
 	for address, depth := range map[string]int{"/meetings": 2, "/documents": 2, "/search": 2, "/tasks": 2, "/tasks/t1": 3, "/opinions/p1": 3} {
 		h.request = address
-		if s.Update(); h.address != address || h.depth != depth {
+		s.Update()
+		if h.address != address || h.depth != depth {
 			t.Errorf("%s opens %+v", address, h)
 		}
 	}

@@ -30,11 +30,14 @@ var placesWithRecords = []shell.PlaceID{shell.PlaceMeetings, shell.PlaceOpinions
 
 func fakeWithRecords(n int) *screentest.Fake {
 	f := fakeWithoutAutoOpen()
-	f.Library, f.TaskBoard = librarytest.Sample(), tasks.Board{Loaded: true}
+	f.Library = librarytest.Sample()
+	f.TaskBoard = tasks.Board{Loaded: true}
 	f.Consultation = consultationtest.Submitted(consultationtest.Secretary)
 	shelf := &f.Library.Shared.Folders[0]
 	for i := range n {
-		id, title, at := fmt.Sprint("r", i), fmt.Sprint("Về việc số ", i), screentest.SampleMeetingTime.AddDate(0, 0, -i)
+		id := fmt.Sprint("r", i)
+		title := fmt.Sprint("Về việc số ", i)
+		at := screentest.SampleMeetingTime.AddDate(0, 0, -i)
 		f.MeetingsView.Past = append(f.MeetingsView.Past, agenda.MeetingRow{ID: id, Title: title, Starts: at, Phase: meeting.Closed, PhaseKey: "meetings.closed"})
 		f.TaskBoard.AssignedToUser = append(f.TaskBoard.AssignedToUser, tasks.TaskRow{Overdue: i%3 == 0, Task: task.Task{ID: task.ID(id), Description: title,
 			Due: at.Format(time.DateOnly), Assignee: task.Party{Name: "Nguyễn Hữu Trạch", Unit: "Sở Tài chính"}, Assigner: task.Party{Name: "Đỗ Khắc Tường"}}})
@@ -67,7 +70,9 @@ func TestEveryPlaceScrollsToTheLastOf5000Rows(t *testing.T) {
 
 // Every place with records is a table at the desk: it has at least 16 rows, opens a row, and exports what is selected.
 func TestPlacesAreTablesWithAMouse(t *testing.T) {
-	f, o, saved := fakeWithRecords(40), screentest.VietnameseOptions(1), 0
+	f := fakeWithRecords(40)
+	o := screentest.VietnameseOptions(1)
+	saved := 0
 	o.Preferences.Mouse = true
 	o.SaveFile = func(_ fyne.Window, _ string, data []byte, _ func(error)) {
 		saved = bytes.Count(data, []byte("\r\x00\n\x00"))
@@ -82,10 +87,12 @@ func TestPlacesAreTablesWithAMouse(t *testing.T) {
 				t.Errorf("%d rows are shown", rows)
 			}
 			uitest.TapRowCheckbox(s.Window.Canvas(), "Về việc số 2")
-			if s.Tap(i18n.T("table.export_selected", "1")); saved != 2 {
+			s.Tap(i18n.T("table.export_selected", "1"))
+			if saved != 2 {
 				t.Errorf("the file has %d lines, want the titles and one row", saved)
 			}
-			if s.Tap("Về việc số 2"); len(s.Views()) != 3 {
+			s.Tap("Về việc số 2")
+			if len(s.Views()) != 3 {
 				t.Errorf("a row opens %s", s.TopViewTypeName())
 			}
 		})

@@ -24,12 +24,15 @@ func (a *App) saveRoute() {
 // currentRoute returns the user's current location in the app. The reader is not saved as an address, because that does
 // not say whether it follows the presenter.
 func (a *App) currentRoute() (route shell.SavedScreenLocation) {
-	route.Person, route.CheckIn = a.agenda.CurrentUser().ID, a.checkInMeetingID
+	route.Person = a.agenda.CurrentUser().ID
+	route.CheckIn = a.checkInMeetingID
 	for _, v := range a.Shell.Views() {
 		if v, ok := v.(*readerscreen.Page); ok && !a.Consultations.IsConsultation(v.MeetingID()) { // a poll has no agenda
-			route.Meeting, route.Viewport = v.MeetingID(), v.PageView().Viewport()
+			route.Meeting = v.MeetingID()
+			route.Viewport = v.PageView().Viewport()
 			if own := v.OwnPosition(); !own.IsZero() {
-				route.IsReadingIndependently, route.Position = true, own
+				route.IsReadingIndependently = true
+				route.Position = own
 			}
 		}
 	}
@@ -47,7 +50,8 @@ func (a *App) loadRoute() {
 	a.routeLoaded = true
 	_, isHome := a.Shell.Views()[0].(*homescreen.Page)
 	at, ok := a.Shell.Options.Tab.Load()
-	if a.checkInMeetingID = ""; ok && at.Person == a.agenda.CurrentUser().ID {
+	a.checkInMeetingID = ""
+	if ok && at.Person == a.agenda.CurrentUser().ID {
 		a.checkInMeetingID = at.CheckIn
 	}
 	switch {

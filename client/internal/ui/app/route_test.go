@@ -36,7 +36,8 @@ func (s *fakeRouteStore) StorePicture(fyne.Position, fyne.Size, time.Time) { s.h
 func (s *fakeRouteStore) Load() (shell.SavedScreenLocation, bool) { return s.route, s.saveCount > 0 }
 
 func (s *fakeRouteStore) Save(route shell.SavedScreenLocation) {
-	s.route, s.saveCount = route, s.saveCount+1
+	s.route = route
+	s.saveCount = s.saveCount + 1
 }
 
 func withRouteStore(s shell.Tab) shell.Options {
@@ -56,7 +57,8 @@ func TestReopenedWindowRestoresRoute(t *testing.T) {
 	f := fakeWithoutAutoOpen()
 	at := &fakeRouteStore{}
 	s := screentest.New(t, f, withRouteStore(at), fyne.NewSize(800, 1200))
-	f.ReaderView.IsFollowingPresenter, f.ReaderView.Position = true, agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
+	f.ReaderView.IsFollowingPresenter = true
+	f.ReaderView.Position = agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
 	s.OpenAgenda("m1")
 	s.OpenReader("m1")
 	s.Update()
@@ -89,14 +91,16 @@ func TestReopenedWindowRestoresRoute(t *testing.T) {
 			*at = shell.SavedScreenLocation{Person: at.Person, Address: "/meeting/m1"}
 		}, 2, false},
 		"nothing is shown": {func(f *screentest.Fake, at *shell.SavedScreenLocation) {
-			f.ReaderView.Position, at.IsReadingIndependently = agenda.Position{}, false
+			f.ReaderView.Position = agenda.Position{}
+			at.IsReadingIndependently = false
 		}, 2, false},
 		"the document is gone": {func(f *screentest.Fake, _ *shell.SavedScreenLocation) { f.CommandErr = device.NewError("not_found") }, 2, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := fakeWithoutAutoOpen()
 			f.MeetingView.Status.ConnState = session.ConnLive
-			f.ReaderView.IsFollowingPresenter, f.ReaderView.Position = true, agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
+			f.ReaderView.IsFollowingPresenter = true
+			f.ReaderView.Position = agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
 			was := *at
 			c.change(f, &was.route)
 			s := screentest.New(t, f, withRouteStore(&was), fyne.NewSize(800, 1200))
@@ -119,7 +123,8 @@ func TestNavigationCancelsRouteRestore(t *testing.T) {
 	}
 	s.Pop()
 	s.Update()
-	f.ReaderView.Position, f.MeetingView.Status.ConnState = agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}, session.ConnLive
+	f.ReaderView.Position = agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
+	f.MeetingView.Status.ConnState = session.ConnLive
 	s.Update()
 	if _, reads := s.TopView().(*readerscreen.Page); reads || at.route.Meeting != "" {
 		t.Errorf("the route was restored after navigation; saved route = %+v", at.route)
@@ -128,13 +133,15 @@ func TestNavigationCancelsRouteRestore(t *testing.T) {
 
 func TestReopenedWindowRestoresPlaceAndTab(t *testing.T) {
 	for _, address := range []string{"/tasks", "/library", "/meeting/m/tab/people"} {
-		f, store := screentest.SignedInFake(), &fakeRouteStore{}
+		f := screentest.SignedInFake()
+		store := &fakeRouteStore{}
 		f.MeetingsView.AutoOpenID = "m"
 		before := screentest.New(t, f, withRouteStore(store), fyne.NewSize(800, 1200))
 		appUnderTest(before).openAddress(address)
 		before.Update()
 		after := screentest.New(t, f, withRouteStore(store), fyne.NewSize(800, 1200))
-		if after.Update(); appUnderTest(after).Address() != address {
+		after.Update()
+		if appUnderTest(after).Address() != address {
 			t.Errorf("%s is reopened as %q", address, appUnderTest(after).Address())
 		}
 	}
@@ -149,19 +156,23 @@ func TestPictureIsStoredOnlyOfAnOrdinaryPage(t *testing.T) {
 		"another screen":  func(_ *screentest.Fake, s *screentest.Harness) { s.Pop() },
 	} {
 		t.Run(name, func(t *testing.T) {
-			f, tab := fakeWithoutAutoOpen(), &fakeRouteStore{}
+			f := fakeWithoutAutoOpen()
+			tab := &fakeRouteStore{}
 			s := screentest.New(t, f, withRouteStore(tab), fyne.NewSize(800, 1200))
 			s.OpenReader("m1")
 			for view := s.TopView().(*readerscreen.Page).PageView(); view.IsLoading() && s.RunOneQueuedFunc(time.Minute); {
 			}
-			if appUnderTest(s).SaveScreen(); !tab.hasPicture {
+			appUnderTest(s).SaveScreen()
+			if !tab.hasPicture {
 				t.Fatal("no picture is stored")
 			}
 			change(f, s)
-			if s.Update(); tab.hasPicture {
+			s.Update()
+			if tab.hasPicture {
 				t.Error("the picture is kept")
 			}
-			if appUnderTest(s).SaveScreen(); tab.hasPicture {
+			appUnderTest(s).SaveScreen()
+			if tab.hasPicture {
 				t.Error("a new picture is stored")
 			}
 		})

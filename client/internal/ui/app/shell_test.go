@@ -14,18 +14,21 @@ import (
 
 func TestEveryPlaceHasAnAddressAndLeadsBackHome(t *testing.T) {
 	for _, size := range uitest.ReferenceSizes {
-		o, h := screentest.VietnameseOptions(1), &fakeHistory{}
+		o := screentest.VietnameseOptions(1)
+		h := &fakeHistory{}
 		o.History = h
 		s := screentest.New(t, fakeWithoutAutoOpen(), o, size)
 		for _, place := range appUnderTest(s).Places()[1:] {
 			s.OpenSettings()
 			want := fakeHistory{depth: 2, address: "/" + string(place.ID)}
 			h.request = want.address
-			if s.Update(); *h != want {
+			s.Update()
+			if *h != want {
 				t.Errorf("history %+v, want %+v", h, want)
 			}
 			s.GoBack()
-			if s.Update(); *h != (fakeHistory{depth: 1}) || s.TryGoBack() || s.Stage() != device.StageSignedIn {
+			s.Update()
+			if *h != (fakeHistory{depth: 1}) || s.TryGoBack() || s.Stage() != device.StageSignedIn {
 				t.Errorf("going back from %s: history %+v", place.ID, h)
 			}
 		}
@@ -40,11 +43,13 @@ func TestNavigationAsksBeforeDiscardingAForm(t *testing.T) {
 	subject := f.AddInput("Trích yếu", "", "", true, 100)
 	f.Open("Văn bản mới", "Lưu", subject.Field)
 	subject.Field.SetText("Kế hoạch")
-	if s.Tap(i18n.T("library.title")); f.IsClosed || !s.DialogShowsText(i18n.T("desk.leave_ask")) {
+	s.Tap(i18n.T("library.title"))
+	if f.IsClosed || !s.DialogShowsText(i18n.T("desk.leave_ask")) {
 		t.Fatal("the form closed without a question")
 	}
 	s.TapDialogButton(i18n.T("desk.leave"))
-	if s.Tap(i18n.T("library.title")); s.CurrentPlace() != shell.PlaceLibrary || !host.Lifecycle.HasEnded() {
+	s.Tap(i18n.T("library.title"))
+	if s.CurrentPlace() != shell.PlaceLibrary || !host.Lifecycle.HasEnded() {
 		t.Errorf("the place is %s, or the closed screen still gets responses", s.CurrentPlace())
 	}
 }

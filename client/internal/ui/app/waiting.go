@@ -10,7 +10,8 @@ import (
 func (a *App) Footer() (model any, build func() fyne.CanvasObject) {
 	var entries []chairscreen.WaitingEntry
 	w := a.agenda.WaitingForChair()
-	if page, ok := a.Shell.TopView().(interface{ ShowsDraftConclusion(meetingID string) bool }); ok && page.ShowsDraftConclusion(w.Meeting) {
+	page, ok := a.Shell.TopView().(interface{ ShowsDraftConclusion(meetingID string) bool })
+	if ok && page.ShowsDraftConclusion(w.Meeting) {
 		w.DraftConclusions = max(0, w.DraftConclusions-1)
 	}
 	shownByView := isConsoleOf(a.Shell.TopView(), w.Meeting) && a.Shell.Host.Stack.Depth() == 0

@@ -16,7 +16,8 @@ import (
 func TestChairSeesWhatWaitsOnEveryScreen(t *testing.T) {
 	o := screentest.VietnameseOptions(1)
 	f := screentest.FakeWithAttendance(false)
-	f.ReaderView.Waiting, f.AnnouncementRows = screentest.SampleWaiting(), []requests.Announcement{{ID: "n", SenderName: "Lan", Text: "Còn 5 phút"}}
+	f.ReaderView.Waiting = screentest.SampleWaiting()
+	f.AnnouncementRows = []requests.Announcement{{ID: "n", SenderName: "Lan", Text: "Còn 5 phút"}}
 	s := screentest.New(t, f, o, screentest.PhoneSize)
 	a := screentest.ScreensOf[*app.App](s)
 	isOther := func(e uitest.Element) bool {
@@ -30,7 +31,8 @@ func TestChairSeesWhatWaitsOnEveryScreen(t *testing.T) {
 		}
 	}
 	s.AssertScreenshot("waiting-item-phone")
-	if screentest.FindAll[*chairscreen.WaitingBar](s)[0].Tapped(nil); s.TopViewTypeName() != "*readerscreen.Page" {
+	screentest.FindAll[*chairscreen.WaitingBar](s)[0].Tapped(nil)
+	if s.TopViewTypeName() != "*readerscreen.Page" {
 		t.Error("a tap does not open the console")
 	}
 }

@@ -32,7 +32,8 @@ func (l *LoadRetry) Load(hash string, load func(hash string) (Document, error)) 
 	case doc != nil:
 		*l = LoadRetry{}
 	case err != nil:
-		l.Err, l.retryAt = err, clock.Now().Add(LoadRetryDelay)
+		l.Err = err
+		l.retryAt = clock.Now().Add(LoadRetryDelay)
 		clock.UpdateAfter(LoadRetryDelay)
 	}
 	return doc

@@ -16,7 +16,8 @@ type failingDocument struct {
 }
 
 func (d *failingDocument) Text(_ context.Context, page int) (protocol.PageText, error) {
-	if d.calls++; d.calls <= d.failures {
+	d.calls++
+	if d.calls <= d.failures {
 		return protocol.PageText{}, errors.New("timeout")
 	}
 	return protocol.PageText{Page: page}, nil

@@ -75,7 +75,8 @@ type fileBrowserPage struct {
 func (fp *Picker) openFileBrowser(x *fileBrowserPage) {
 	x.picker = fp
 	x.list = newFileTable()
-	x.list.OnActivated, x.list.OnDoubleClick = x.onTap, func(string) {} // a double click counts once
+	x.list.OnActivated = x.onTap
+	x.list.OnDoubleClick = func(string) {} // a double click counts once
 	x.addButton = widget.NewButton(i18n.T("desk.add_documents"), widget.ButtonFilled, x.confirmSelection).WithIcon(icons.Check)
 	x.selectAllButton = widget.NewButton(i18n.T("files.all"), widget.ButtonTinted, x.toggleSelectAll)
 	folder := fp.LastFolder
@@ -112,7 +113,8 @@ func (x *fileBrowserPage) openFolder(folder string) {
 			}
 			x.loading, x.loadFailed = false, err != nil
 			if err == nil {
-				x.listing, x.selectedFileIndexes = l, map[int]bool{}
+				x.listing = l
+				x.selectedFileIndexes = map[int]bool{}
 				x.picker.LastFolder = l.Path
 				for n := range l.Files {
 					x.selectedFileIndexes[n] = x.selectAllOnFolderOpen
@@ -182,7 +184,8 @@ func displayPath(roots []Folder, path string, maxLevels int) string {
 			names = append(names, path)
 			break
 		}
-		names, path = append(names, filepath.Base(path)), parent
+		names = append(names, filepath.Base(path))
+		path = parent
 	}
 	slices.Reverse(names)
 	return strings.Join(names, " › ")
@@ -204,7 +207,8 @@ func (x *fileBrowserPage) refresh() {
 	}
 	x.list.SetRows(rows)
 	count := min(len(x.selectedFiles()), MaxFiles)
-	if x.addButton.SetLabel(i18n.T("files.choose_file")); count > 0 {
+	x.addButton.SetLabel(i18n.T("files.choose_file"))
+	if count > 0 {
 		x.addButton.SetLabel(i18n.N("desk.files_send", count))
 	}
 	x.addButton.SetEnabled(count > 0)

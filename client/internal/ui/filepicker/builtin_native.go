@@ -72,9 +72,11 @@ func addSaveControls(page *fileBrowserPage, name string, onChosen func(path stri
 		page.picker.host.Confirm(widget.Confirmation{Title: i18n.T("files.replace_ask", typed), YesLabel: i18n.T("files.replace"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 			func() { onChosen(path) })
 	})
-	field.OnSubmitted, field.OnCancelled = func(string) { save() }, page.onCancel
+	field.OnSubmitted = func(string) { save() }
+	field.OnCancelled = page.onCancel
 	page.onChosen = func(files []FileEntry) { field.SetTextAndMoveToEnd(files[0].File.Name) }
-	page.nameField, page.confirmButton = field, widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, save)
+	page.nameField = field
+	page.confirmButton = widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, save)
 }
 
 // withFolder returns a function that calls use with the open folder, unless that is still loading.

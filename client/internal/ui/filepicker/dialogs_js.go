@@ -87,7 +87,8 @@ var errBlobRead = errors.New("browser cannot read the file")
 func (r *blobReader) ReadAt(p []byte, offset int64) (n int, err error) {
 	for n < len(p) {
 		if from := offset + int64(n) - r.offset + int64(len(r.chunk)); from < 0 || from >= int64(len(r.chunk)) {
-			if r.offset = offset + int64(n); r.offset >= r.size {
+			r.offset = offset + int64(n)
+			if r.offset >= r.size {
 				r.chunk = nil
 				return n, io.EOF
 			}
@@ -140,12 +141,14 @@ func (r *blobReader) readChunk() error {
 	if len(b) == 0 {
 		return errBlobRead
 	}
-	r.chunk, r.offset = b, r.offset+int64(len(b))
+	r.chunk = b
+	r.offset = r.offset + int64(len(b))
 	return nil
 }
 
 func (r *blobReader) Close() error {
-	r.closed, r.chunk = true, nil
+	r.closed = true
+	r.chunk = nil
 	return nil
 }
 

@@ -33,7 +33,8 @@ func (d FileDialogs) Pick(multiple bool, onChosen func([]desk.File)) {
 	}
 	request := osfile.Dialog{Kind: osfile.OpenMany, Title: i18n.T("files.choose"), Extensions: d.extensions()}
 	if !multiple {
-		request.Kind, request.Title = osfile.OpenOne, i18n.T("files.choose_file")
+		request.Kind = osfile.OpenOne
+		request.Title = i18n.T("files.choose_file")
 	}
 	d.choose(request, func(paths []string) {
 		var files []desk.File
@@ -98,7 +99,8 @@ func (d FileDialogs) chooseOne(request osfile.Dialog, onChosen func(path string)
 
 // choose shows a desktop dialog and calls onChosen with the chosen paths, or with none if the user cancels.
 func (d FileDialogs) choose(request osfile.Dialog, onChosen func(paths []string)) {
-	request.Folder, request.FilterName = startFolder(), i18n.T("files.suitable")
+	request.Folder = startFolder()
+	request.FilterName = i18n.T("files.suitable")
 	remember := func(paths []string) {
 		if len(paths) > 0 {
 			lastFolder = filepath.Dir(paths[0])
@@ -112,7 +114,8 @@ func (d FileDialogs) choose(request osfile.Dialog, onChosen func(paths []string)
 	case systemDialogIsOpen: // not every system blocks the window behind its dialog
 		onChosen(nil)
 	default:
-		systemDialogIsOpen, request.Parent = true, windowHandle(d.Window)
+		systemDialogIsOpen = true
+		request.Parent = windowHandle(d.Window)
 		go func() {
 			paths, err := request.Show()
 			mainthread.Do(func() {

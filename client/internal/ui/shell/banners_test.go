@@ -14,8 +14,10 @@ import (
 // The warning about an unencrypted connection is shown in the current language. The test also checks that the settings
 // screen offers the browser's full-screen mode.
 func TestUnencryptedWarningOnEveryScreen(t *testing.T) {
-	o, asked := screentest.VietnameseOptions(1), 0
-	o.Unencrypted, o.ToggleFullScreen = true, func() { asked++ }
+	o := screentest.VietnameseOptions(1)
+	asked := 0
+	o.Unencrypted = true
+	o.ToggleFullScreen = func() { asked++ }
 	s := screentest.New(t, screentest.SignedInFake(), o, screentest.PhoneSize)
 	if !s.ShowsText("Kết nối không mã hóa") {
 		t.Error("the first screen has no warning")
@@ -33,7 +35,8 @@ func TestUnencryptedWarningOnEveryScreen(t *testing.T) {
 	if !s.ShowsText("Connection not encrypted") {
 		t.Error("the warning is not translated to English")
 	}
-	if plain := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.PhoneSize); plain.ShowsText("Kết nối không mã hóa") {
+	plain := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.PhoneSize)
+	if plain.ShowsText("Kết nối không mã hóa") {
 		t.Error("an encrypted connection shows the warning")
 	}
 }
@@ -49,8 +52,10 @@ func TestChangedServerKeyOffersNoSignIn(t *testing.T) {
 	}
 	s.Tap(i18n.T("join.other_room"))
 	s.ExpectCommands("leave room")
-	f.CurrentSignInStage, f.RoomsView = device.StageRoomList, screentest.SampleRooms()
-	f.RoomsView.ErrorCode, f.RoomsView.MismatchedRoom = session.CodeKeyChanged, "c"
+	f.CurrentSignInStage = device.StageRoomList
+	f.RoomsView = screentest.SampleRooms()
+	f.RoomsView.ErrorCode = session.CodeKeyChanged
+	f.RoomsView.MismatchedRoom = "c"
 	s.Update()
 	s.Tap(i18n.T("join.forget"))
 	if s.Window.Canvas().Overlays().Top() == nil {

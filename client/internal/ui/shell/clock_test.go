@@ -35,8 +35,10 @@ func withClocks(t *testing.T, do func(s *screentest.Harness, v *timedView, wait 
 		clock.Now = time.Now
 		defer func() { clock.Now = frozen }()
 		f := screentest.SignedInFake()
-		f.MeetingsView.Running, f.MeetingsView.Upcoming = nil, nil // their covers would load in the background
-		s, v := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize), &timedView{label: widget.NewText("", widget.StyleBody)}
+		f.MeetingsView.Running = nil
+		f.MeetingsView.Upcoming = nil // their covers would load in the background
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+		v := &timedView{label: widget.NewText("", widget.StyleBody)}
 		s.StartClocks()
 		s.Push(v)
 		wait := func(d time.Duration) int {
@@ -64,7 +66,8 @@ func TestTimerRedrawsOnlyItsLabel(t *testing.T) {
 			t.Errorf("%d updates until %s, want one for the wider label", n, v.label.Text())
 		}
 		s.Pop()
-		if wait(time.Minute); v.label.Text() != "10:31" {
+		wait(time.Minute)
+		if v.label.Text() != "10:31" {
 			t.Error("the label of a closed view is still running")
 		}
 	})
@@ -75,7 +78,8 @@ func TestPollUpdatesTheScreenWhenItIsDue(t *testing.T) {
 		var last time.Time
 		polls := 0
 		v.onModel = func() {
-			if clock.UpdateAfter(time.Hour); clock.IsPollDue(&last, 10*time.Second) {
+			clock.UpdateAfter(time.Hour)
+			if clock.IsPollDue(&last, 10*time.Second) {
 				polls++
 			}
 		}
@@ -95,7 +99,8 @@ func TestIdleLockNeedsNoUpdates(t *testing.T) {
 			t.Errorf("%d updates, want one after the input", n)
 		}
 		s.Fake.IsIdle = true
-		if wait(5 * time.Second); s.Stage() != device.StageLocked {
+		wait(5 * time.Second)
+		if s.Stage() != device.StageLocked {
 			t.Errorf("the stage is %q", s.Stage())
 		}
 	})

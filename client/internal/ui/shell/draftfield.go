@@ -20,7 +20,8 @@ func (c *TextFieldWithDraft) EnsureField(s *Shell, draftKey string, build func()
 	if c.Field != nil && c.Language == i18n.CurrentLanguage() {
 		return
 	}
-	c.Language, c.Field = i18n.CurrentLanguage(), build()
+	c.Language = i18n.CurrentLanguage()
+	c.Field = build()
 	c.Field.OnCancelled = s.Pop
 	c.Draft = pane.NewDraft(s.Drafts, draftKey, c.Field)
 }

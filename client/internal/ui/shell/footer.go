@@ -17,7 +17,8 @@ type FooterProvider interface {
 func (s *Shell) HasFooter() bool { return s.footer.Object().Visible() }
 
 func (s *Shell) refreshFooter() {
-	model, build := any(nil), func() fyne.CanvasObject { return nil }
+	model := any(nil)
+	build := func() fyne.CanvasObject { return nil }
 	if p, ok := s.router.(FooterProvider); ok && s.signInStage == device.StageSignedIn {
 		model, build = p.Footer()
 	}

@@ -36,7 +36,8 @@ func (s *Shell) ShowForm(f FormDialog) {
 	}
 	for _, o := range slices.Backward(f.Objects) {
 		if field, ok := o.(*input.TextField); ok {
-			field.OnSubmitted, field.OnCancelled = func(string) { submit() }, dialog.Hide
+			field.OnSubmitted = func(string) { submit() }
+			field.OnCancelled = dialog.Hide
 			field.OnFocus(func() { scroll.KeepVisible(field) })
 			if !render.IsPhoneOrTablet() {
 				dialog.WithFocus(field)

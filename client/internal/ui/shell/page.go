@@ -33,7 +33,8 @@ func (s *Shell) ShowsTables() bool { return s.navigationForm() == pane.Navigatio
 // NewRegister returns a register whose rows call open, and can be selected and exported to a file with the given title.
 func (s *Shell) NewRegister(title string, open func(id string)) *table.Register {
 	r := table.NewRegister()
-	if r.Table.OnActivated = open; s.Options.SaveFile == nil {
+	r.Table.OnActivated = open
+	if s.Options.SaveFile == nil {
 		return r
 	}
 	save := func() { s.Host.Save(title+".csv", r.CSV(), s.Host.Lifecycle.MainThreadCallback(s.ShowCommandResult)) }
@@ -134,7 +135,8 @@ func (s *Shell) ActionPage(h widget.PageHeader, body fyne.CanvasObject) fyne.Can
 	}
 	var footer fyne.CanvasObject
 	if panelUseOf(s.TopView()) == pane.BaseInPanel || s.IsCompact() || free < 0 {
-		footer, h.Actions = pane.ButtonFooter(h.Actions...), nil
+		footer = pane.ButtonFooter(h.Actions...)
+		h.Actions = nil
 	}
 	return widget.NewTopMiddleBottomLayout(s.Header(h), body, footer)
 }
@@ -143,7 +145,8 @@ func (s *Shell) ActionPage(h widget.PageHeader, body fyne.CanvasObject) fyne.Can
 // fields, because the keyboard leaves no space for a footer.
 func (s *Shell) FormPage(scroll *widget.Scroll, fields []fyne.CanvasObject, buttons ...fyne.CanvasObject) fyne.CanvasObject {
 	if s.IsPhoneWidth() {
-		fields, buttons = append(fields, widget.DialogButtons(buttons...)), nil
+		fields = append(fields, widget.DialogButtons(buttons...))
+		buttons = nil
 	}
 	h := widget.PageHeader{Title: s.TopView().Title(), Actions: buttons}
 	return s.ActionPage(h, pane.FillScrollWithColumn(scroll, pane.ListWidth, fields...))

@@ -79,7 +79,8 @@ func (s *Shell) OpenPlace(id PlaceID) bool {
 		}
 	}
 	s.openedPlace = id
-	if render.CallIfSet(places[at].Open); len(s.viewStack) == 1 {
+	render.CallIfSet(places[at].Open)
+	if len(s.viewStack) == 1 {
 		s.openedPlace = ""
 	}
 	return true
@@ -155,8 +156,10 @@ func (s *Shell) navigationModel() *pane.NavigationModel {
 	if !s.showsNavigation() {
 		return nil
 	}
-	m, name := &pane.NavigationModel{Form: s.frame.form, Size: s.frame.box.Size()}, s.services.Agenda.CurrentUser().Name
-	if m.Office, m.Emblem = s.services.Chair.Office(); m.Form == pane.NavigationRail {
+	m := &pane.NavigationModel{Form: s.frame.form, Size: s.frame.box.Size()}
+	name := s.services.Agenda.CurrentUser().Name
+	m.Office, m.Emblem = s.services.Chair.Office()
+	if m.Form == pane.NavigationRail {
 		name = name[strings.LastIndexByte(name, ' ')+1:] // the given name, by which people are addressed
 	}
 	m.Account = pane.NavigationEntry{Icon: icons.CircleUser, Label: cmp.Or(name, i18n.T("common.settings"))}
@@ -167,7 +170,8 @@ func (s *Shell) navigationModel() *pane.NavigationModel {
 		if p.ID != PlaceSearch {
 			m.Entries = append(m.Entries, e)
 		} else if m.Form == pane.NavigationSidebar {
-			if e.Shortcut = "Ctrl K"; fyne.KeyModifierShortcutDefault != fyne.KeyModifierControl {
+			e.Shortcut = "Ctrl K"
+			if fyne.KeyModifierShortcutDefault != fyne.KeyModifierControl {
 				e.Shortcut = "Cmd K"
 			}
 			m.Entries = append([]pane.NavigationEntry{e}, m.Entries...)
@@ -179,11 +183,13 @@ func (s *Shell) navigationModel() *pane.NavigationModel {
 func (s *Shell) refreshNavigation() {
 	f := s.frame
 	if form := s.navigationForm(); form != f.form {
-		f.form, s.lastDrawnModel = form, nil
+		f.form = form
+		s.lastDrawnModel = nil
 	}
 	_, fillsWindow := s.TopView().(interface{ fillsWindow() })
 	if f.size.Width != f.drawnWidth && !fillsWindow { // otherwise the next update would rearrange the page
-		f.drawnWidth, s.lastDrawnModel = f.size.Width, nil
+		f.drawnWidth = f.size.Width
+		s.lastDrawnModel = nil
 	}
 	m := s.navigationModel()
 	changed := f.navigation.RebuildIfChanged([]any{m, s.appliedTheme}, func() fyne.CanvasObject {
@@ -225,7 +231,10 @@ func newFrame(pages fyne.CanvasObject, onResized func()) *frame {
 
 // Layout implements fyne.Layout.
 func (f *frame) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	switch pages, bar, t := objects[0], objects[1], f.form.Thickness(); {
+	pages := objects[0]
+	bar := objects[1]
+	t := f.form.Thickness()
+	switch {
 	case !bar.Visible():
 		render.Place(pages, 0, 0, size.Width, size.Height)
 	case f.form == pane.NavigationBottomBar:

@@ -46,7 +46,8 @@ func (s *Shell) ApplyTheme(scale float32) {
 	o := theme.Options{Mode: s.prefs.Mode, Scale: s.prefs.Scale, LeftHanded: s.prefs.LeftHand, ReduceMotion: s.prefs.Still, HighContrast: s.prefs.Contrast}
 	o.Mouse = s.prefs.Mouse && scale == 0
 	if scale > 0 {
-		o.Scale, o.ForProjector = scale, true
+		o.Scale = scale
+		o.ForProjector = true
 	}
 	if s.appliedTheme == o {
 		return

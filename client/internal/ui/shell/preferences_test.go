@@ -17,7 +17,8 @@ import (
 func TestLeftHandedModeMirrorsLayout(t *testing.T) {
 	var saved shell.Preferences
 	s := screentest.New(t, screentest.SignedInFake(), shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, SavePreferences: func(p shell.Preferences) { saved = p }}, screentest.TabletSize)
-	main, side := canvas.NewRectangle(nil), canvas.NewRectangle(nil)
+	main := canvas.NewRectangle(nil)
+	side := canvas.NewRectangle(nil)
 	pair := pane.WithSidebar(main, side, 300)
 	row := pane.ToolbarRowForDominantHand(main, side)
 	place := func() (columns, turns float32) {

@@ -95,7 +95,8 @@ func New(services Services, window fyne.Window, options Options) *Shell {
 	s.Host = pane.NewHost(services.Device, services.Drafts, s.Update)
 	s.Host.Save = func(name string, data []byte, done func(error)) { s.Options.SaveFile(window, name, data, done) }
 	s.Host.Stack = pane.NewStack(widget.Column(0))
-	s.Host.Stack.OnTopChanged, s.Host.Stack.OnTappedOutside = s.onTopPageChanged, s.GoBack
+	s.Host.Stack.OnTopChanged = s.onTopPageChanged
+	s.Host.Stack.OnTappedOutside = s.GoBack
 	s.footer = pane.NewComponent()
 	s.promptColumn = widget.Column(4, s.footer.Object())
 	s.pagesWithPrompts = widget.WithNotices(s.Host.Stack.Object(), s.promptColumn)
@@ -112,7 +113,8 @@ func New(services Services, window fyne.Window, options Options) *Shell {
 
 // Start fills the window and shows the router's first view. ballot is nil if the window shows no ballots.
 func (s *Shell) Start(router Router, ballot BallotOverlay) {
-	s.router, s.ballotOverlay = router, ballot
+	s.router = router
+	s.ballotOverlay = ballot
 	s.Window.SetPadded(false)
 	if ballot != nil {
 		s.layers.Add(ballot.Object())
@@ -163,7 +165,8 @@ func (s *Shell) Update() {
 	}
 	clock.Reset()
 	if stage := s.services.Device.Stage(); stage != s.signInStage || len(s.viewStack) == 0 {
-		s.signInStage, s.awaitedConfirmation = stage, nil
+		s.signInStage = stage
+		s.awaitedConfirmation = nil
 		s.resetStack()
 	}
 	s.confirmIfAnswered() // first, so that the toast of a refusal replaces it

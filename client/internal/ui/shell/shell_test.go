@@ -27,7 +27,8 @@ func TestWindowTitleShowsRoomScreenAndUser(t *testing.T) {
 
 func TestScheduledUpdatesAreMergedIntoOne(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.MeetingsView.Running, f.MeetingsView.Upcoming = nil, nil // their covers would load in the background
+	f.MeetingsView.Running = nil
+	f.MeetingsView.Upcoming = nil // their covers would load in the background
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.RunQueuedWork()
 	for range 100 {
@@ -59,7 +60,8 @@ func TestUpdatesAndRepliesWaitForEndOfPress(t *testing.T) {
 			s.ScheduleUpdate()
 			s.Host.Lifecycle.RunOnMainThread(func() { order = append(order, "reply") })
 			for range 3 {
-				if s.RunOneQueuedFunc(time.Minute); len(order) > 0 {
+				s.RunOneQueuedFunc(time.Minute)
+				if len(order) > 0 {
 					t.Fatalf("%s during the press", order)
 				}
 			}

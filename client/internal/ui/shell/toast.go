@@ -57,7 +57,8 @@ func (s *Shell) ShowSent(status agenda.Status, translationKey string, args ...an
 	text := i18n.T(translationKey, args...)
 	s.HideToast()
 	s.awaitedConfirmation = &text
-	if s.confirmIfAnswered(); s.awaitedConfirmation != nil {
+	s.confirmIfAnswered()
+	if s.awaitedConfirmation != nil {
 		time.AfterFunc(answerTimeout, func() {
 			mainthread.Do(func() {
 				if s.awaitedConfirmation == &text && !s.IsClosed() {
@@ -85,7 +86,8 @@ func (s *Shell) showToast(kind widget.BannerKind, text, actionLabel string, acti
 	s.toast.Show(banner)
 	s.toastText = text
 	duration := toastDuration
-	if s.toastHasAction = action != nil; s.toastHasAction {
+	s.toastHasAction = action != nil
+	if s.toastHasAction {
 		duration = toastWithActionDuration
 	}
 	s.toastTimer = time.AfterFunc(duration, func() {

@@ -20,7 +20,8 @@ func TestToastActionRunsInAnyWindow(t *testing.T) {
 	for _, size := range uitest.ReferenceSizes {
 		s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), size)
 		s.OpenAgenda("m")
-		opened, before := false, s.LastDrawnObject().Size()
+		opened := false
+		before := s.LastDrawnObject().Size()
 		s.ShowSuccessWithAction("Đã lưu.", "Mở tệp", func() { opened = true })
 		if now := s.LastDrawnObject().Size(); now != before {
 			t.Errorf("the screen changed from %v to %v", before, now)
@@ -44,10 +45,12 @@ func TestLockAndSignOutRemoveToastAndMenu(t *testing.T) {
 		s.ShowSuccessWithAction("nhan-su.pdf", "Mở tệp", func() {})
 		widget.ShowMenu(s.Window.Canvas(), widget.MenuItem{Label: "nhan-su.pdf", Run: func() {}})
 		f.CurrentSignInStage = stage
-		if s.Update(); s.ShowsText("nhan-su.pdf") || s.Window.Canvas().Overlays().Top() != nil {
+		s.Update()
+		if s.ShowsText("nhan-su.pdf") || s.Window.Canvas().Overlays().Top() != nil {
 			t.Errorf("%s: the toast or the menu stays", stage)
 		}
-		if s.ShowSuccess("nhan-su.pdf"); stage == device.StageLocked && s.ShowsText("nhan-su.pdf") {
+		s.ShowSuccess("nhan-su.pdf")
+		if stage == device.StageLocked && s.ShowsText("nhan-su.pdf") {
 			t.Error("the lock screen shows a late result")
 		}
 	}
@@ -59,7 +62,8 @@ func TestCommandIsConfirmedOnlyAfterTheServersAnswer(t *testing.T) {
 			f := screentest.SignedInFake()
 			f.MeetingsView.Status.PendingCommands = 1
 			s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-			if s.ShowSent(f.MeetingsView.Status, "question.thanks"); s.ShowsText(i18n.T("question.thanks")) {
+			s.ShowSent(f.MeetingsView.Status, "question.thanks")
+			if s.ShowsText(i18n.T("question.thanks")) {
 				t.Error("confirmed before the answer")
 			}
 			if isAnswered {
@@ -72,7 +76,8 @@ func TestCommandIsConfirmedOnlyAfterTheServersAnswer(t *testing.T) {
 				t.Errorf("wrong message; answered: %v", isAnswered)
 			}
 			f.MeetingsView.Status.PendingCommands = 0
-			if s.Update(); !s.ShowsText(i18n.T("question.thanks")) {
+			s.Update()
+			if !s.ShowsText(i18n.T("question.thanks")) {
 				t.Error("a late answer is not confirmed")
 			}
 		})

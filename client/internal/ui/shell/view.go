@@ -127,8 +127,10 @@ func (s *Shell) openScreen(v View) {
 
 // closeScreen removes the top view with its pages, and returns it for the caller to close.
 func (s *Shell) closeScreen() View {
-	gone, last := s.TopView(), len(s.viewStack)-1
-	if s.viewStack = s.viewStack[:last]; last < 2 {
+	gone := s.TopView()
+	last := len(s.viewStack) - 1
+	s.viewStack = s.viewStack[:last]
+	if last < 2 {
 		s.openedPlace = ""
 	}
 	if host := s.screenHosts[last]; host != nil {
@@ -145,7 +147,8 @@ func (s *Shell) ScreenHost() *pane.Host {
 	top := len(s.viewStack) - 1
 	if s.screenHosts[top] == nil {
 		host := *s.Host
-		host.Lifecycle, s.screenHosts[top] = pane.NewLifecycle(), &host
+		s.screenHosts[top] = &host
+		host.Lifecycle = pane.NewLifecycle()
 	}
 	return s.screenHosts[top]
 }

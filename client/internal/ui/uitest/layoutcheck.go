@@ -150,7 +150,9 @@ func (l *layoutChecker) checkWidget(o fyne.Widget, pos fyne.Position, box rect, 
 	case *container.Scroll:
 		l.checkScroll(o, box, &parent)
 	case *container.Clip: // clipping is intentional
-		parent.clip, parent.scrollsX, parent.scrollsY = parent.clip.intersect(box), true, true
+		parent.clip = parent.clip.intersect(box)
+		parent.scrollsX = true
+		parent.scrollsY = true
 	case *fynewidget.Entry:
 		parent.isInsideTextEntry = true
 	default:
@@ -168,7 +170,8 @@ func (l *layoutChecker) checkWidget(o fyne.Widget, pos fyne.Position, box rect, 
 	}
 	if pressed != nil && !pressed.bounds.intersect(parent.clip).empty() {
 		seen := *pressed
-		seen.bounds, seen.lastDescendantPaintOrder = seen.bounds.intersect(parent.clip), l.paintOrder
+		seen.bounds = seen.bounds.intersect(parent.clip)
+		seen.lastDescendantPaintOrder = l.paintOrder
 		l.controls = append(l.controls, seen)
 	}
 }
@@ -187,7 +190,8 @@ func (l *layoutChecker) checkScroll(s *container.Scroll, box rect, parent *ances
 		return
 	}
 	hidden := s.Content.MinSize().Height > box.bottomRight.Y-box.topLeft.Y+0.5
-	if seen := box.intersect(l.window); !parent.scrollsY && hidden && s.Direction != container.ScrollHorizontalOnly && seen.bottomRight.Y-seen.topLeft.Y < minViewportHeight {
+	seen := box.intersect(l.window)
+	if !parent.scrollsY && hidden && s.Direction != container.ScrollHorizontalOnly && seen.bottomRight.Y-seen.topLeft.Y < minViewportHeight {
 		l.report("a scrolled column of %.0f has %.0f to be seen in", s.Content.MinSize().Height, seen.bottomRight.Y-seen.topLeft.Y)
 	}
 	if !parent.scrollsY && box.bottomRight.Y > l.window.bottomRight.Y+0.5 && hidden {
@@ -207,7 +211,8 @@ func (l *layoutChecker) checkText(t *canvas.Text, box rect, parent ancestorLayou
 	ink := box
 	switch spare := box.bottomRight.X - box.topLeft.X - wide; t.Alignment {
 	case fyne.TextAlignCenter:
-		ink.topLeft.X, ink.bottomRight.X = box.topLeft.X+spare/2, box.bottomRight.X-spare/2
+		ink.topLeft.X = box.topLeft.X + spare/2
+		ink.bottomRight.X = box.bottomRight.X - spare/2
 	case fyne.TextAlignTrailing:
 		ink.topLeft.X = box.topLeft.X + spare
 	default:
@@ -235,7 +240,8 @@ func (l *layoutChecker) checkText(t *canvas.Text, box rect, parent ancestorLayou
 // checkControl checks the size and position of a pressable widget.
 func (l *layoutChecker) checkControl(o fyne.Widget, box rect, parent ancestorLayoutContext) *paintedItem {
 	p := &paintedItem{name: describeControl(o), bounds: box, paintOrder: l.paintOrder}
-	w, h := box.bottomRight.X-box.topLeft.X, box.bottomRight.Y-box.topLeft.Y
+	w := box.bottomRight.X - box.topLeft.X
+	h := box.bottomRight.Y - box.topLeft.Y
 	switch {
 	case min(w, h) < min(minTouchTargetSize, theme.ControlSize())-0.5:
 		l.report("%s is only %.0f x %.0f at %v", p.name, w, h, box)

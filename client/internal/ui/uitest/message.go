@@ -34,7 +34,8 @@ func CountMessages(c fyne.Canvas) int {
 
 // MessageProblems calls show, and lists the controls that this moves, or that a new toast or notice covers.
 func MessageProblems(c fyne.Canvas, show func()) (problems []string) {
-	before, withNotices := inspectContent(c, true), inspectContent(c, false)
+	before := inspectContent(c, true)
+	withNotices := inspectContent(c, false)
 	show()
 	after := inspectContent(c, true)
 	for _, control := range before.controls {

@@ -67,7 +67,8 @@ func (w *textSnapshotWriter) walk(o fyne.CanvasObject, parent snapshotAncestorCo
 		label, style = w.describeWidget(o)
 		children = test.WidgetRenderer(o).Objects()
 		if text, ok := o.(*widget.Text); ok && !w.positions && strings.TrimSpace(text.Text()) != "" { // however it wraps
-			label, children = fmt.Sprintf("text %q", text.Text()), nil
+			label = fmt.Sprintf("text %q", text.Text())
+			children = nil
 		}
 	case *canvas.Image:
 		if o.Resource != nil {
@@ -154,14 +155,17 @@ func describeShape(o fyne.CanvasObject) (label, style string) {
 		}
 		return fmt.Sprintf("text %q", o.Text), style + map[fyne.TextAlign]string{fyne.TextAlignCenter: " center", fyne.TextAlignTrailing: " right"}[o.Alignment]
 	case *canvas.Rectangle:
-		label, style = "box", describeFillAndStroke(o.FillColor, o.StrokeColor, o.StrokeWidth)
+		label = "box"
+		style = describeFillAndStroke(o.FillColor, o.StrokeColor, o.StrokeWidth)
 		if style != "" && o.CornerRadius > 0 {
 			style += fmt.Sprintf(" radius=%d", round(o.CornerRadius))
 		}
 	case *canvas.Circle:
-		label, style = "circle", describeFillAndStroke(o.FillColor, o.StrokeColor, o.StrokeWidth)
+		label = "circle"
+		style = describeFillAndStroke(o.FillColor, o.StrokeColor, o.StrokeWidth)
 	case *canvas.Line:
-		label, style = "line", describeFillAndStroke(nil, o.StrokeColor, o.StrokeWidth)
+		label = "line"
+		style = describeFillAndStroke(nil, o.StrokeColor, o.StrokeWidth)
 	case *canvas.Raster:
 		return describeIcon(o.Generator(iconSampleSize, iconSampleSize))
 	default:

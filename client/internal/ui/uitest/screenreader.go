@@ -36,7 +36,8 @@ func NewScreenReader(t *testing.T, c fyne.Canvas, screen func() a11y.Screen) *Sc
 }
 
 func (r *ScreenReader) show(tree a11y.Tree) {
-	r.Tree, r.Announced = tree, append(r.Announced, tree.Announcements...)
+	r.Tree = tree
+	r.Announced = append(r.Announced, tree.Announcements...)
 	if tree.MoveFocusTo != 0 {
 		r.focusID = tree.MoveFocusTo
 	}
@@ -94,7 +95,8 @@ func (r *ScreenReader) PressButton(prefix string) {
 func (r *ScreenReader) WaitFor(text string, pump RunQueuedFunc) {
 	r.t.Helper()
 	for deadline := time.Now().Add(maxWaitForIdleScreen); time.Now().Before(deadline); pump(pollInterval) {
-		if r.Update(); strings.Contains(strings.Join(r.Lines(), "\n"), text) {
+		r.Update()
+		if strings.Contains(strings.Join(r.Lines(), "\n"), text) {
 			return
 		}
 	}

@@ -55,7 +55,8 @@ func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump RunQueuedFunc
 		return
 	}
 	g := readGolden(name)
-	update, renderDir := os.Getenv(updateSnapshotsEnvVar) != "", os.Getenv(screenshotDirEnvVar)
+	update := os.Getenv(updateSnapshotsEnvVar) != ""
+	renderDir := os.Getenv(screenshotDirEnvVar)
 	if update || renderDir != "" {
 		waitUntilIdle(pump)
 	}
@@ -157,7 +158,8 @@ func (g goldenSnapshot) update(c fyne.Canvas) error {
 func waitUntilIdle(pump RunQueuedFunc) {
 	var idle time.Duration
 	for deadline := time.Now().Add(maxWaitForIdleScreen); pump != nil && idle < idleTimeBeforeCompare && time.Now().Before(deadline); {
-		if idle += pollInterval; pump(pollInterval) || otherGoroutinesRunning() {
+		idle += pollInterval
+		if pump(pollInterval) || otherGoroutinesRunning() {
 			idle = 0
 		}
 	}
@@ -183,10 +185,12 @@ func diffLines(want, got string) string {
 		number, listed := 0, 0
 		for line := range strings.Lines(text) {
 			number++
-			if remaining[line]--; remaining[line] >= 0 {
+			remaining[line]--
+			if remaining[line] >= 0 {
 				continue
 			}
-			if listed++; listed <= maxLines {
+			listed++
+			if listed <= maxLines {
 				fmt.Fprintf(&out, "%s%4d %s", sign, number, line)
 			}
 		}

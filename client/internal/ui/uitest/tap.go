@@ -44,7 +44,8 @@ func findControlWithText(o fyne.CanvasObject, text string, control fyne.Tappable
 	offset = offset.Add(o.Position())
 	if _, isBackdrop := o.(*widget.Dialog); !isBackdrop {
 		if t, ok := o.(fyne.Tappable); ok {
-			control, offset = t, fyne.Position{}
+			control = t
+			offset = fyne.Position{}
 		}
 	}
 	var children []fyne.CanvasObject
@@ -106,7 +107,8 @@ func (d pressDriver) AllWindows() []fyne.Window { return append(d.Driver.AllWind
 
 // ReportPress makes the current application report a press on a control in w, until the test ends.
 func ReportPress(t testing.TB, w fyne.Window, start time.Time) *Press {
-	app, press := fyne.CurrentApp(), &Press{w, start}
+	app := fyne.CurrentApp()
+	press := &Press{w, start}
 	fyne.SetCurrentApp(pressApp{app, pressDriver{app.Driver(), press}})
 	t.Cleanup(func() { fyne.SetCurrentApp(app) })
 	return press

@@ -53,12 +53,14 @@ func TestVisibleElements(t *testing.T) {
 		}
 	}
 	scroll.ScrollToBottom()
-	if seen = uitest.VisibleElements(w.Canvas()); !has("line", "last row") || has("line", "first row") {
+	seen = uitest.VisibleElements(w.Canvas())
+	if !has("line", "last row") || has("line", "first row") {
 		t.Errorf("after the scroll: %+v", seen)
 	}
 	over := widget.NewModalPopUp(widget.NewLabel("over"), w.Canvas())
 	over.Show()
-	if seen = uitest.VisibleElements(w.Canvas()); !has("line", "over") || has("line", "last row") {
+	seen = uitest.VisibleElements(w.Canvas())
+	if !has("line", "over") || has("line", "last row") {
 		t.Errorf("below an overlay: %+v", seen)
 	}
 }

@@ -84,7 +84,8 @@ func (l *Ledger) checkEvents() {
 					l.violations = append(l.violations, Violation{ViolationReordered, "executed after " + w.id + ", which was sent later", before, before.indexInSendOrder})
 				}
 				if p.seq > reached[p.stream] {
-					latest[p.stream], reached[p.stream] = w, p.seq
+					latest[p.stream] = w
+					reached[p.stream] = p.seq
 				}
 			}
 		}
@@ -135,7 +136,8 @@ func (l *Ledger) checkCommandEffects(current *State) {
 	for _, w := range all {
 		if w.answered && w.answerCode == "" {
 			for key, value := range w.expectedValuesAfterCommand(want) {
-				want[key], by[key] = value, w
+				want[key] = value
+				by[key] = w
 			}
 		}
 	}
@@ -194,7 +196,8 @@ func (l *Ledger) FormatViolation(v Violation) string {
 	}
 	first, last := lines[0].elapsed, lines[0].elapsed
 	for _, m := range lines {
-		first, last = min(first, m.elapsed), max(last, m.elapsed)
+		first = min(first, m.elapsed)
+		last = max(last, m.elapsed)
 	}
 	for _, m := range l.timeline {
 		if m.elapsed >= first-time.Second && m.elapsed <= last {

@@ -162,7 +162,10 @@ func (l *Ledger) recordAnswer(m message) {
 		}
 		return
 	}
-	w.answered, w.answeredAt, w.answerCode, w.streamPositions = true, time.Since(l.startedAt), m.Code, m.PositionsAfterCommand
+	w.answered = true
+	w.answeredAt = time.Since(l.startedAt)
+	w.answerCode = m.Code
+	w.streamPositions = m.PositionsAfterCommand
 }
 
 // recordEvent records an event. It checks that all clients received identical events at this position of the stream.

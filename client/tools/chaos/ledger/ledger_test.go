@@ -28,7 +28,8 @@ func sampleLedger(t *testing.T) *Ledger {
 func stateWithBallot(t *testing.T, option int) *State {
 	t.Helper()
 	s := NewMeetingState()
-	if err := s.AddSnapshot("p", fmt.Appendf(nil, `{"type":"stream","stream":"item/m/i","seq":2,"snapshot":{"votes":[{"id":"v","choices":{"p":{"marks":[%d]}}}]}}`, option)); err != nil {
+	err := s.AddSnapshot("p", fmt.Appendf(nil, `{"type":"stream","stream":"item/m/i","seq":2,"snapshot":{"votes":[{"id":"v","choices":{"p":{"marks":[%d]}}}]}}`, option))
+	if err != nil {
 		t.Fatal(err)
 	}
 	return s

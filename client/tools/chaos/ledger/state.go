@@ -70,7 +70,8 @@ func (s *State) AddSnapshot(person string, data []byte) error {
 		return fmt.Errorf("snapshot of %s: %w", m.Stream, err)
 	}
 	stream := streamNameForPerson(m.Stream, person)
-	s.loadedStreamNames[stream], s.seqByStream[stream] = true, m.Seq
+	s.loadedStreamNames[stream] = true
+	s.seqByStream[stream] = m.Seq
 	set := func(value, format string, a ...any) {
 		s.valueByStreamAndProperty[stream+"|"+fmt.Sprintf(format, a...)] = value
 	}

@@ -160,7 +160,8 @@ func (s *Renderer) rasterize(outline []opentype.Segment, scale, x, y float32) *i
 	if box.Empty() {
 		return &image.Alpha{}
 	}
-	left, top := x-float32(box.Min.X), y-float32(box.Min.Y)
+	left := x - float32(box.Min.X)
+	top := y - float32(box.Min.Y)
 	s.rasterizer.Reset(box.Dx(), box.Dy())
 	s.rasterizer.DrawOp = draw.Src
 	for i := range outline {
@@ -194,7 +195,8 @@ func outlineBounds(outline []opentype.Segment, scale, x, y float32) image.Rectan
 	if len(outline) == 0 {
 		return image.Rectangle{}
 	}
-	lo, hi := [2]float32{math.MaxFloat32, math.MaxFloat32}, [2]float32{-math.MaxFloat32, -math.MaxFloat32}
+	lo := [2]float32{math.MaxFloat32, math.MaxFloat32}
+	hi := [2]float32{-math.MaxFloat32, -math.MaxFloat32}
 	for i := range outline {
 		for _, p := range outline[i].ArgsSlice() {
 			px, py := p.X*scale+x, y-p.Y*scale
@@ -228,7 +230,9 @@ func (k *approximateLRUCache[K, V]) get(key K, weight func(V) int) (V, bool) {
 
 func (k *approximateLRUCache[K, V]) put(key K, v V, weight int) {
 	if k.young == nil || k.weight+weight > k.maxWeight {
-		k.old, k.young, k.weight = k.young, map[K]V{}, 0
+		k.old = k.young
+		k.young = map[K]V{}
+		k.weight = 0
 	}
 	k.young[key] = v
 	k.weight += weight

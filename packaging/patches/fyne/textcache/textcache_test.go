@@ -37,7 +37,8 @@ func newShapingInput(f *font.Face, text string, size float64) shaping.Input {
 var sampleTexts = []string{"Nguyễn Thị Phượng", "quận Bình Thạnh", "ĐẶNG VĂN ĐỨC", "Ủy ban nhân dân", "1.234,5 %", "", " ", "fi ffl AVAW"}
 
 func TestCachedShapesMatchFreshShaper(t *testing.T) {
-	f, s := loadTestFace(t), NewRenderer()
+	f := loadTestFace(t)
+	s := NewRenderer()
 	for range 3 {
 		for _, name := range sampleTexts {
 			for _, size := range []float64{12, 15.5, 40} {
@@ -85,7 +86,8 @@ func TestSplitMatchesSegmenter(t *testing.T) {
 }
 
 func TestLongTextsAreNotCached(t *testing.T) {
-	f, s := loadTestFace(t), NewRenderer()
+	f := loadTestFace(t)
+	s := NewRenderer()
 	in := newShapingInput(f, strings.Repeat("Phượng ", 1000), 15)
 	var fresh shaping.HarfbuzzShaper
 	if got, want := s.Shape(in), fresh.Shape(in); !reflect.DeepEqual(got, want) || len(s.shapedRunCache.young) != 0 {
@@ -95,10 +97,12 @@ func TestLongTextsAreNotCached(t *testing.T) {
 
 // Draw must produce the same pixels as Fyne's own text drawing, apart from the subpixel position.
 func TestDrawMatchesFyne(t *testing.T) {
-	f, s := loadTestFace(t), NewRenderer()
+	f := loadTestFace(t)
+	s := NewRenderer()
 	for _, scale := range []float32{1, 2} {
 		for _, name := range sampleTexts {
-			ours, theirs := image.NewRGBA(image.Rect(0, 0, 600, 100)), image.NewRGBA(image.Rect(0, 0, 600, 100))
+			ours := image.NewRGBA(image.Rect(0, 0, 600, 100))
+			theirs := image.NewRGBA(image.Rect(0, 0, 600, 100))
 			ink := color.NRGBA{R: 20, G: 40, B: 160, A: 255}
 			r := render.Renderer{FontSize: 20, PixScale: scale, Color: ink}
 			r.DrawShapedRunAt(s.Shape(newShapingInput(f, name, 20)), theirs, 3, 60)
@@ -123,7 +127,8 @@ func TestDrawMatchesFyne(t *testing.T) {
 }
 
 func TestDrawClipsAndKeepsAlpha(t *testing.T) {
-	f, s := loadTestFace(t), NewRenderer()
+	f := loadTestFace(t)
+	s := NewRenderer()
 	small := image.NewRGBA(image.Rect(0, 0, 10, 10))
 	ink := color.NRGBA{R: 255, A: 128}
 	s.Draw(small, s.Shape(newShapingInput(f, "WWW", 60)), ink, -15, 12, 1)

@@ -27,7 +27,9 @@ func person(t *testing.T, key string) demodata.Person {
 func TestPeople(t *testing.T) {
 	counts := map[demodata.Role]int{}
 	members, vice := 0, 0
-	keys, names, pins := map[string]bool{}, map[string]bool{}, map[string]bool{}
+	keys := map[string]bool{}
+	names := map[string]bool{}
+	pins := map[string]bool{}
 	for i, p := range demodata.People() {
 		counts[p.Role]++
 		if p.IsCommitteeMember {
@@ -42,7 +44,9 @@ func TestPeople(t *testing.T) {
 		if keys[p.Key] || names[p.Name] || pins[p.PIN] {
 			t.Errorf("%s: key, name or PIN is used twice", p.Name)
 		}
-		keys[p.Key], names[p.Name], pins[p.PIN] = true, true, true
+		keys[p.Key] = true
+		names[p.Name] = true
+		pins[p.PIN] = true
 		if !regexp.MustCompile(`^\d{6}$`).MatchString(p.PIN) || isTrivialPIN(p.PIN) {
 			t.Errorf("%s has the PIN %q", p.Name, p.PIN)
 		}

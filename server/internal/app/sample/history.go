@@ -87,13 +87,15 @@ func (h *history) record(ctx context.Context, day time.Time) error {
 func (h *history) plan(n int, past demodata.PastMeeting, start time.Time, documents *issuer) {
 	const item, minutes = "item-1", 90
 	m, members := newPastMeeting(n, past, start)
-	secretary, chair := h.submitter(m.Key, secretaryID), h.submitter(m.Key, chairID)
+	secretary := h.submitter(m.Key, secretaryID)
+	chair := h.submitter(m.Key, chairID)
 	at := func(minute int, by *commandSubmitter, commands ...meeting.Command) {
 		h.steps = append(h.steps, step{start.Add(time.Duration(minute) * time.Minute), func(ctx context.Context) error { return by.submit(ctx, commands...) }})
 	}
 	h.steps = append(h.steps, step{start.AddDate(0, 0, -7), func(ctx context.Context) error { return createMeeting(ctx, h.services, m, h.files) }})
 
-	reporter, deputy := meeting.PersonID(past.ReporterKey), members[1+n%3]
+	reporter := meeting.PersonID(past.ReporterKey)
+	deputy := members[1+n%3]
 	absent := slices.DeleteFunc([]meeting.PersonID{members[4+n%15], members[4+(n+7)%15]}[:1+n%2], func(p meeting.PersonID) bool { return p == reporter })
 	present := slices.DeleteFunc(slices.Clone(members), func(p meeting.PersonID) bool { return slices.Contains(absent, p) })
 	at(-10, secretary, meeting.RecordPresence{People: append(present, secretaryID), As: attendance.Present})

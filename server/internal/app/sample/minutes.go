@@ -69,7 +69,8 @@ func (i *issuer) sign(ctx context.Context, v official.Version, role official.Sig
 	if i.keys[holder.Subject].private == nil && i.err == nil {
 		i.keys[holder.Subject], i.err = i.bindNewKey(ctx, holder)
 	}
-	key, signer := i.keys[holder.Subject], cmp.Or(holder.Person, secretaryID)
+	key := i.keys[holder.Subject]
+	signer := cmp.Or(holder.Person, secretaryID)
 	progress := call(ctx, i, signer, protocol.StartSigning.With(protocol.BeginSigning{Certificates: [][]byte{key.certificate},
 		SigningTarget: protocol.SigningTarget{Version: 1, Hash: v.LatestFile().Hash, Role: role}}, path...))
 	for progress.Digest != nil {
@@ -100,12 +101,15 @@ func call[Reply any](ctx context.Context, i *issuer, person roster.PersonID, req
 		}
 	}
 	body, err := json.Marshal(request.Body)
-	if i.err = cmp.Or(i.err, err); i.err != nil {
+	i.err = cmp.Or(i.err, err)
+	if i.err != nil {
 		return reply
 	}
-	r, w := httptest.NewRequestWithContext(ctx, request.Template.Method(), "https://localhost"+request.Path, bytes.NewReader(body)), httptest.NewRecorder()
+	r := httptest.NewRequestWithContext(ctx, request.Template.Method(), "https://localhost"+request.Path, bytes.NewReader(body))
+	w := httptest.NewRecorder()
 	r.Header = http.Header{"Authorization": {"Bearer " + i.tokens[person]}, "Content-Type": {"application/json"}}
-	if i.API.ServeHTTP(w, r); w.Code >= http.StatusBadRequest {
+	i.API.ServeHTTP(w, r)
+	if w.Code >= http.StatusBadRequest {
 		i.err = fmt.Errorf("%s: %s", request.Path, w.Body)
 	} else {
 		i.err = json.Unmarshal(w.Body.Bytes(), &reply)

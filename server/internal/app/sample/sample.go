@@ -94,12 +94,14 @@ func addPeople(ctx context.Context, s *app.Services) ([]Person, error) {
 
 // addOffice adds the proposed units and bodies, with the bodies' members and the council's voting rule.
 func addOffice(ctx context.Context, s *app.Services) error {
-	room, owner := s.Registry.Roster(), roster.Actor{IsOwner: true}
+	room := s.Registry.Roster()
+	owner := roster.Actor{IsOwner: true}
 	if err := room.Do(ctx, owner, roster.SetRule{Rule: demodata.CouncilRule}); err != nil {
 		return err
 	}
 	change := demodata.Office.Propose(org.State{})
-	committee, council := &change.Bodies[0], &change.Bodies[1]
+	committee := &change.Bodies[0]
+	council := &change.Bodies[1]
 	council.Rules = []string{string(demodata.CouncilRule.ID)}
 	for _, p := range demodata.People() {
 		member := org.Membership{Person: roster.PersonID(p.Key)}

@@ -25,7 +25,8 @@ func TestSampleOffice(t *testing.T) {
 		official.CouncilBody:   "Bí thư Thành ủy, Chủ tịch HĐND thành phố Hải Lam",
 	} {
 		b := room.Org.Bodies[body]
-		if p := room.People[b.Members[0].Person]; p.FullPosition() != want || p.Honorific == "" || !room.Org.BelongsTo(p.ID, b.Unit, room.Day) {
+		p := room.People[b.Members[0].Person]
+		if p.FullPosition() != want || p.Honorific == "" || !room.Org.BelongsTo(p.ID, b.Unit, room.Day) {
 			t.Errorf("the chairman of %s: %+v", body, p)
 		}
 	}

@@ -117,7 +117,8 @@ const firewallRuleName = "phonghop server"
 func openFirewall(ctx context.Context, program string) error {
 	_ = netsh(ctx, "delete", "rule", "name="+firewallRuleName) // from an earlier installation, if any
 	for _, what := range [][]string{{"protocol=TCP"}, {"protocol=UDP", "localport=5353", "remoteip=localsubnet"}} {
-		if err := netsh(ctx, append([]string{"add", "rule", "name=" + firewallRuleName, "dir=in", "action=allow", "profile=any", "program=" + program}, what...)...); err != nil {
+		err := netsh(ctx, append([]string{"add", "rule", "name=" + firewallRuleName, "dir=in", "action=allow", "profile=any", "program=" + program}, what...)...)
+		if err != nil {
 			return err
 		}
 	}

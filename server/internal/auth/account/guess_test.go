@@ -220,7 +220,8 @@ func TestConcurrentHashesAreBounded(t *testing.T) {
 // All rooms of a server share one limit on concurrent hash computations.
 func TestHashesOfAllRoomsAreBounded(t *testing.T) {
 	_, limit := account.HashSlotsInUse()
-	entered, proceed := make(chan struct{}, limit), make(chan struct{})
+	entered := make(chan struct{}, limit)
+	proceed := make(chan struct{})
 	var wg sync.WaitGroup
 	for range limit {
 		fx := newFixture(t, "p1")

@@ -73,7 +73,8 @@ func TestAccountGuessLimitCannotBeBypassed(t *testing.T) {
 
 func TestAddressGuessLimitAppliesAcrossAccounts(t *testing.T) {
 	for format, want := range map[string]int{"10.0.0.1:%d": 200, "[::ffff:10.0.0.1]:%d": 200, "2001:db8:1:2::%x": 200, "2001:db8:1:%x::1": 400, "pipe%d": 200} {
-		fx, checked := newFixture(t, "attacker"), 0
+		fx := newFixture(t, "attacker")
+		checked := 0
 		for i := range 500 {
 			from := fmt.Sprintf(format, i+1)
 			_, _, _ = fx.SignIn(t.Context(), "attacker", goodPIN, tablet, from) // refills nothing
@@ -100,7 +101,8 @@ func TestManyUsersBehindOneAddress(t *testing.T) {
 		}
 		wg.Go(func() {
 			if i < 40 {
-				_, _ = fx.trySignIn(person, wrongPIN, numberedDevice(i), ""), fx.trySignIn(person, wrongPIN, numberedDevice(i), "")
+				_ = fx.trySignIn(person, wrongPIN, numberedDevice(i), "")
+				_ = fx.trySignIn(person, wrongPIN, numberedDevice(i), "")
 			}
 			if err := fx.trySignIn(person, goodPIN, numberedDevice(i), ""); err != nil {
 				t.Errorf("%s: %v", person, err)
@@ -169,7 +171,8 @@ func TestPINChangeCountsTowardsGuessLimit(t *testing.T) {
 }
 
 func TestAdmissionLetsOneDeviceTryThePIN(t *testing.T) {
-	fx, borrowed := newFixture(t, "p1", "p2"), protocol.Device{ID: "borrowed"}
+	fx := newFixture(t, "p1", "p2")
+	borrowed := protocol.Device{ID: "borrowed"}
 	admit := func() string {
 		t.Helper()
 		a, err := fx.IssueAdmissionCode(t.Context(), "p1")
@@ -213,7 +216,8 @@ func TestAdmissionLetsOneDeviceTryThePIN(t *testing.T) {
 }
 
 func TestSlowGuessingRaisesAnAlert(t *testing.T) {
-	fx, calls := newFixture(t, "p1"), 0
+	fx := newFixture(t, "p1")
+	calls := 0
 	fx.OnPINGuessing(func(roster.PersonID) { calls++ })
 	for i := range 24 { // always within the budget
 		if fx.guessWrongPIN("p1", numberedDevice(i), clientAddr) != 0 {
@@ -224,7 +228,8 @@ func TestSlowGuessingRaisesAnAlert(t *testing.T) {
 	if got := fx.AccountsUnderAttack(); len(got) != 1 || got[0] != "p1" || calls != 1 {
 		t.Errorf("alerts %q, reported %d times", got, calls)
 	}
-	if fx.advanceClock(time.Hour); len(fx.AccountsUnderAttack()) > 0 {
+	fx.advanceClock(time.Hour)
+	if len(fx.AccountsUnderAttack()) > 0 {
 		t.Error("the alert never ends")
 	}
 }

@@ -30,7 +30,8 @@ type pinResetNotice struct {
 // addPINResetNotice records that the PIN was reset. When the list of notices is full, the oldest notices are kept, so
 // that further resets cannot hide the first reset.
 func (st *accountSignInState) addPINResetNotice(r protocol.PINReset) {
-	if n := len(st.Resets); n > 0 && st.Resets[n-1].SecretaryID == r.SecretaryID && r.At.Sub(st.Resets[n-1].At).Abs() < periodInWhichPINResetIsRetry {
+	n := len(st.Resets)
+	if n > 0 && st.Resets[n-1].SecretaryID == r.SecretaryID && r.At.Sub(st.Resets[n-1].At).Abs() < periodInWhichPINResetIsRetry {
 		return
 	}
 	st.Resets = append(st.Resets[:min(len(st.Resets), maxPINResetNotices-1)], pinResetNotice{PINReset: r})

@@ -63,7 +63,8 @@ const consoleResetTTL = time.Hour
 // completeSignIn applies the rules to a request whose PIN is correct, and starts the session. It checks the TOTP code
 // last, because a code is valid only once.
 func (s *Service) completeSignIn(ctx context.Context, req protocol.SignInRequest, rules SignInRules, st accountSignInState, storedHash string) (result SignInResult, err error) {
-	person, now := roster.PersonID(req.Person), s.now()
+	person := roster.PersonID(req.Person)
+	now := s.now()
 	if rules.Admit != nil {
 		if err := rules.Admit(rules.SecondFactor && (st.TOTP.Secret != nil || now.Sub(st.ConsoleResetAt) < consoleResetTTL)); err != nil {
 			return result, err
@@ -74,17 +75,20 @@ func (s *Service) completeSignIn(ctx context.Context, req protocol.SignInRequest
 	if err != nil {
 		return result, err
 	}
-	idPrefix, ttl := "", OwnDeviceSessionTTL
+	idPrefix := ""
+	ttl := OwnDeviceSessionTTL
 	if rules.SecondFactor {
 		if result.RecoveryCodes, err = s.checkSecondFactor(ctx, person, req.Code, rules); err != nil {
 			return result, err
 		}
 		result.UsedRecoveryCode = slices.Contains(st.TOTP.RecoveryDigests, sha256Hex(normaliseCode(req.Code)))
-		if idPrefix = secondFactorPrefix; newSecret == "" && !req.External { // the session ends with the password, but not during this day's meetings
+		idPrefix = secondFactorPrefix
+		if newSecret == "" && !req.External { // the session ends with the password, but not during this day's meetings
 			ttl = min(ttl, max(st.SecretSetAt.Add(rules.PasswordLifetime).Sub(now), SharedDeviceSessionTTL))
 		}
 	}
-	if result.SecretReplaced = newSecret != ""; result.SecretReplaced {
+	result.SecretReplaced = newSecret != ""
+	if result.SecretReplaced {
 		if storedHash, err = s.replaceSecret(ctx, person, storedHash, newSecret, TokenHash{}); err != nil {
 			return result, err
 		}
@@ -128,7 +132,9 @@ func isSameSecret(typed, normalised string) bool {
 // markOwnSecret records that the person has just chosen a new secret.
 func (s *Service) markOwnSecret(ctx context.Context, person roster.PersonID) error {
 	return s.updateState(context.WithoutCancel(ctx), person, func(st *accountSignInState) error {
-		st.SecretSetAt, st.OwnSecret, st.ConsoleResetAt = s.timestamp(), true, time.Time{}
+		st.SecretSetAt = s.timestamp()
+		st.OwnSecret = true
+		st.ConsoleResetAt = time.Time{}
 		return nil
 	})
 }

@@ -93,7 +93,8 @@ func parseHash(s string) (h argon2Hash, err error) {
 	if (HashParams{MemoryKiB: h.memoryKiB, Iterations: h.iterations, Threads: h.threads}).validate() != nil {
 		return argon2Hash{}, errInvalidHash
 	}
-	if h.salt, err = base64.RawStdEncoding.Strict().DecodeString(parts[4]); err != nil || len(h.salt) < 8 || len(h.salt) > maxSaltOrKeyBytes {
+	h.salt, err = base64.RawStdEncoding.Strict().DecodeString(parts[4])
+	if err != nil || len(h.salt) < 8 || len(h.salt) > maxSaltOrKeyBytes {
 		return argon2Hash{}, errInvalidHash
 	}
 	if h.key, err = base64.RawStdEncoding.Strict().DecodeString(parts[5]); err != nil || len(h.key) < 16 || len(h.key) > maxSaltOrKeyBytes {

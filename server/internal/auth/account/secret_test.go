@@ -158,7 +158,8 @@ func TestBlockedAddressStaysBlockedWhenTableIsFull(t *testing.T) {
 
 func TestShortDeviceIDsAreNotRemembered(t *testing.T) {
 	var st accountSignInState
-	if st.rememberDevice(deviceIdentity{ID: "1"}, false); len(st.Devices) > 0 {
+	st.rememberDevice(deviceIdentity{ID: "1"}, false)
+	if len(st.Devices) > 0 {
 		t.Error("a device id that can be guessed is known")
 	}
 }

@@ -147,8 +147,12 @@ func (s *Service) resetState(ctx context.Context, person roster.PersonID, isNew 
 	s.signInRateLimiter.clearBackoffs(person)
 	return s.updateState(ctx, person, func(st *accountSignInState) error {
 		st.refillBuckets()
-		st.CacheKeys, st.TOTP, st.ConsoleResetAt = nil, totpState{}, time.Time{}
-		if st.SecretSetAt, st.OwnSecret = s.timestamp(), false; isNew {
+		st.CacheKeys = nil
+		st.TOTP = totpState{}
+		st.ConsoleResetAt = time.Time{}
+		st.SecretSetAt = s.timestamp()
+		st.OwnSecret = false
+		if isNew {
 			st.CreatedAt = st.SecretSetAt
 		}
 		return nil

@@ -222,7 +222,8 @@ func TestLostDevice(t *testing.T) {
 	if got := fx.takeRevokedSessionIDs(); !slices.Equal(got, []string{s1.ID, s1.ID}) {
 		t.Errorf("OnRevoked got %v, want the ended sessions", got)
 	}
-	if records, err := fx.Sessions(t.Context(), "p1"); err != nil || len(records) != 2 || records[0] != s2 || records[1].PendingWipe != protocol.WipeModeAll {
+	records, err := fx.Sessions(t.Context(), "p1")
+	if err != nil || len(records) != 2 || records[0] != s2 || records[1].PendingWipe != protocol.WipeModeAll {
 		t.Errorf("%+v, %v", records, err)
 	}
 
@@ -233,7 +234,8 @@ func TestLostDevice(t *testing.T) {
 	}
 	fx.checkPendingWipe(t1, protocol.WipeModeAll)
 	fx.checkPendingWipe(t2, protocol.WipeModeKeepUnsentCommands)
-	if previous, err := fx.EndSessionAndRequestDeviceWipe(t.Context(), "p1", s2.ID); err != nil || previous.PendingWipe != protocol.WipeModeKeepUnsentCommands {
+	previous, err := fx.EndSessionAndRequestDeviceWipe(t.Context(), "p1", s2.ID)
+	if err != nil || previous.PendingWipe != protocol.WipeModeKeepUnsentCommands {
 		t.Errorf("signed out by the PIN, then lost: %+v, %v", previous, err)
 	}
 	fx.checkPendingWipe(t2, protocol.WipeModeAll)
@@ -372,7 +374,8 @@ func TestDeviceAndPersonIDsAreValidated(t *testing.T) {
 		}
 	}
 	for _, pin := range []string{"", "\xff", strings.Repeat("1", 1<<20)} {
-		if _, _, err := fx.SignIn(t.Context(), "p1", pin, protocol.Device{ID: "other"}, clientAddr); !errors.Is(err, account.ErrInvalidCredentials) {
+		_, _, err := fx.SignIn(t.Context(), "p1", pin, protocol.Device{ID: "other"}, clientAddr)
+		if !errors.Is(err, account.ErrInvalidCredentials) {
 			t.Errorf("SignIn with %.10q: %v", pin, err)
 		}
 	}
@@ -408,7 +411,8 @@ func TestOutOfRangeHashParamsAreRejected(t *testing.T) {
 			t.Errorf("%+v was accepted", p)
 		}
 	}
-	if _, err := account.New(account.Config{Store: sqlitetest.New(t).Accounts(), Rand: io.LimitReader(strings.NewReader("x"), 1)}); err == nil {
+	_, err := account.New(account.Config{Store: sqlitetest.New(t).Accounts(), Rand: io.LimitReader(strings.NewReader("x"), 1)})
+	if err == nil {
 		t.Error("started without randomness")
 	}
 }
@@ -420,7 +424,8 @@ func TestDamagedSecret(t *testing.T) {
 			t.Fatal(err)
 		}
 		for range 20 { // these are not guesses
-			if _, _, err := fx.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); err == nil || errors.Is(err, account.ErrInvalidCredentials) || errors.As(err, new(*account.RateLimitError)) {
+			_, _, err := fx.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr)
+			if err == nil || errors.Is(err, account.ErrInvalidCredentials) || errors.As(err, new(*account.RateLimitError)) {
 				t.Fatalf("%q: %v", s, err)
 			}
 		}

@@ -153,7 +153,9 @@ func (st *accountSignInState) undoFailedGuess(ref deviceIdentity, charged tokens
 // refillBuckets resets the account's rate limits after a PIN change. This is safe, because earlier guesses tell an
 // attacker nothing about the new PIN.
 func (st *accountSignInState) refillBuckets() {
-	st.GuessBucket, st.FailureBucket, st.Admission = 0, 0, extraPINAttemptsGrant{}
+	st.GuessBucket = 0
+	st.FailureBucket = 0
+	st.Admission = extraPINAttemptsGrant{}
 	for i := range st.Devices {
 		st.Devices[i].GuessBucket = 0
 	}

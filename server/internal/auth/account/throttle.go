@@ -243,7 +243,8 @@ func putInBoundedMap[K comparable, V any](table map[K]V, key K, value V, weight 
 		lowest := int64(1<<63 - 1)
 		for k, v := range table {
 			if w := weight(v); w < lowest {
-				lightest, lowest = k, w
+				lightest = k
+				lowest = w
 			}
 		}
 		delete(table, lightest)
@@ -261,7 +262,8 @@ func networkRateLimitsForAddress(address string) map[netip.Prefix]tokenBucketRat
 	if err != nil {
 		return map[netip.Prefix]tokenBucketRate{{}: addressGuessRate}
 	}
-	if ip = ip.Unmap().WithZone(""); ip.Is4() {
+	ip = ip.Unmap().WithZone("")
+	if ip.Is4() {
 		return map[netip.Prefix]tokenBucketRate{netip.PrefixFrom(ip, 32): addressGuessRate}
 	}
 	return map[netip.Prefix]tokenBucketRate{netip.PrefixFrom(ip, 64).Masked(): addressGuessRate, netip.PrefixFrom(ip, 48).Masked(): guessRatePerIPv6Prefix48}

@@ -60,10 +60,15 @@ func (s *Service) checkSecondFactor(ctx context.Context, person roster.PersonID,
 		case t.Secret != nil:
 			refusal = t.consumeCode(s.secretKey, t.Secret, code, s.now())
 		case code == "" || t.PendingSecret == nil:
-			t.PendingSecret, refusal = s.secretKey.Encrypt([]byte(offer.Secret())), &StepError{protocol.CodeTOTPSetup, offer.URL()}
+			t.PendingSecret = s.secretKey.Encrypt([]byte(offer.Secret()))
+			refusal = &StepError{protocol.CodeTOTPSetup, offer.URL()}
 		default:
-			if refusal = t.consumeCode(s.secretKey, t.PendingSecret, code, s.now()); refusal == nil {
-				t.Secret, t.PendingSecret, t.RecoveryDigests, recoveryCodes = t.PendingSecret, nil, digests, codes
+			refusal = t.consumeCode(s.secretKey, t.PendingSecret, code, s.now())
+			if refusal == nil {
+				t.Secret = t.PendingSecret
+				t.PendingSecret = nil
+				t.RecoveryDigests = digests
+				recoveryCodes = codes
 			}
 		}
 		return nil
@@ -135,7 +140,8 @@ func (s *Service) newRecoveryCodes() (codes, digests []string, err error) {
 	}
 	for chunk := range slices.Chunk(random[:], recoveryCodeBytes) {
 		c := base32.StdEncoding.EncodeToString(chunk)
-		codes, digests = append(codes, c[:4]+"-"+c[4:8]+"-"+c[8:12]+"-"+c[12:]), append(digests, sha256Hex(c))
+		codes = append(codes, c[:4]+"-"+c[4:8]+"-"+c[8:12]+"-"+c[12:])
+		digests = append(digests, sha256Hex(c))
 	}
 	return codes, digests, nil
 }

@@ -45,7 +45,8 @@ func (s *Service) verifyPIN(ctx context.Context, attempt signInAttempt, pin stri
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), undoFailedGuessTimeout)
 	defer cancel()
 	refundErr := s.updateState(ctx, attempt.person, func(st *accountSignInState) error {
-		if st.undoFailedGuess(attempt.device, c); err == nil {
+		st.undoFailedGuess(attempt.device, c)
+		if err == nil {
 			onSuccess(st)
 		}
 		return nil
@@ -119,9 +120,11 @@ func (a *guessingAlerts) recordFailure(person roster.PersonID, targeted bool, no
 
 func (a *guessingAlerts) raiseAlert(person roster.PersonID, now time.Time) {
 	a.mu.Lock()
-	entry, notify := a.alertByPerson[person], a.notify
+	entry := a.alertByPerson[person]
+	notify := a.notify
 	due := now.Sub(entry.notifiedAt).Abs() >= guessingAlertDuration
-	if entry.lastRaisedAt = now; due {
+	entry.lastRaisedAt = now
+	if due {
 		entry.notifiedAt = now
 	}
 	a.alertByPerson[person] = entry

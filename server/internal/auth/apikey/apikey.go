@@ -111,7 +111,10 @@ func (s *Service) Save(ctx context.Context, id string, settings protocol.Service
 	case !exists && len(s.accountByID) >= protocol.MaxServiceAccounts:
 		return &roster.Refusal{Code: protocol.CodeTooMany, What: "accounts"}
 	}
-	a.ID, a.Name, a.Scopes, a.Owner = id, name, scopes, string(owner)
+	a.ID = id
+	a.Name = name
+	a.Scopes = scopes
+	a.Owner = string(owner)
 	return s.store(ctx, a)
 }
 
@@ -143,7 +146,8 @@ func (s *Service) IssueKey(ctx context.Context, accountID string) (keyID, key st
 	hash := sha256.Sum256([]byte(key))
 	hashes := map[string][]byte{keyID: hash[:]}
 	maps.Copy(hashes, a.HashByKeyID)
-	a.HashByKeyID, a.Keys = hashes, append(slices.Clone(a.Keys), protocol.APIKey{ID: keyID, Created: s.timestamp()})
+	a.HashByKeyID = hashes
+	a.Keys = append(slices.Clone(a.Keys), protocol.APIKey{ID: keyID, Created: s.timestamp()})
 	if len(a.Keys) > protocol.MaxAPIKeys {
 		i := slices.IndexFunc(a.Keys, func(k protocol.APIKey) bool { return !k.Revoked.IsZero() })
 		if i < 0 {

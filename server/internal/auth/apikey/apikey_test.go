@@ -56,7 +56,8 @@ func wantRefusal(t *testing.T, err error, code, what string) {
 }
 
 func TestSaveChecksSettingsAndLimit(t *testing.T) {
-	s, ctx := newFixture(t).keys, t.Context()
+	s := newFixture(t).keys
+	ctx := t.Context()
 	wantRefusal(t, s.Save(ctx, "a/b", settings, "owner"), protocol.CodeInvalid, "account")
 	wantRefusal(t, s.Save(ctx, "b", protocol.ServiceAccountSettings{Scopes: settings.Scopes}, "owner"), protocol.CodeInvalid, "name")
 	for _, scopes := range [][]protocol.Scope{nil, {"admin"}, {protocol.ScopeTasksRead, "admin"}} {
@@ -66,13 +67,15 @@ func TestSaveChecksSettingsAndLimit(t *testing.T) {
 	for i := range protocol.MaxServiceAccounts {
 		err = s.Save(ctx, fmt.Sprint(i), settings, "owner")
 	}
-	if wantRefusal(t, err, protocol.CodeTooMany, "accounts"); s.Save(ctx, "a", settings, "other") != nil {
+	wantRefusal(t, err, protocol.CodeTooMany, "accounts")
+	if s.Save(ctx, "a", settings, "other") != nil {
 		t.Error("an account cannot be changed at the limit")
 	}
 }
 
 func TestNewKeyDisplacesOnlyARevokedOne(t *testing.T) {
-	f, ctx := newFixture(t), t.Context()
+	f := newFixture(t)
+	ctx := t.Context()
 	var err error
 	for range protocol.MaxAPIKeys {
 		_, _, err = f.keys.IssueKey(ctx, "a")

@@ -138,7 +138,8 @@ func (l *Log) scheduleWrite() {
 		}
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		if l.queueTimer = nil; len(l.queue) > 0 {
+		l.queueTimer = nil
+		if len(l.queue) > 0 {
 			l.scheduleWrite()
 		}
 	})
@@ -162,7 +163,8 @@ func (l *Log) WriteQueue(ctx context.Context) error {
 		}
 		records = records[n:]
 		l.mu.Lock()
-		if l.queue = l.queue[n:]; l.lostCount > 0 {
+		l.queue = l.queue[n:]
+		if l.lostCount > 0 {
 			lost := protocol.AuditRecord{At: l.timestamp(), What: protocol.AuditRecordsLost, Category: protocol.AuditAlerts, Times: l.lostCount}
 			l.lostCount = 0
 			l.addToQueue(lost)
@@ -180,7 +182,8 @@ func (l *Log) Flush(ctx context.Context) error {
 // Close writes the records that so far exist only in memory, and stops writing in the background.
 func (l *Log) Close() error {
 	l.mu.Lock()
-	if l.closed = true; l.queueTimer != nil {
+	l.closed = true
+	if l.queueTimer != nil {
 		l.queueTimer.Stop()
 	}
 	l.mu.Unlock()
@@ -208,10 +211,12 @@ func (l *Log) Head(ctx context.Context) (string, error) { return l.store.Head(ct
 
 // Prune deletes the records that are older than retention, and records that it did so.
 func (l *Log) Prune(ctx context.Context, retention time.Duration) error {
-	before, total := l.now().Add(-retention), 0
+	before := l.now().Add(-retention)
+	total := 0
 	for {
 		n, err := l.store.Prune(ctx, before)
-		if total += n; err == nil && n > 0 {
+		total += n
+		if err == nil && n > 0 {
 			continue
 		}
 		if total == 0 {

@@ -46,7 +46,8 @@ func TestQueuedRecordsAreWrittenAfterAnOutage(t *testing.T) {
 		if err != nil || len(got) != queueLimit+1 {
 			t.Fatalf("%d records are stored, want %d; error: %v", len(got), queueLimit+1, err)
 		}
-		if first, last := got[0], got[queueLimit]; first.What != protocol.AuditUploaded || last.What != protocol.AuditRecordsLost || last.Times != excess {
+		first, last := got[0], got[queueLimit]
+		if first.What != protocol.AuditUploaded || last.What != protocol.AuditRecordsLost || last.Times != excess {
 			t.Errorf("first record = %+v, last = %+v", first, last)
 		}
 	})
@@ -61,7 +62,8 @@ func TestRetentionDeletesOnlyExpiredRecordsAndSaysSo(t *testing.T) {
 		time.Sleep(20 * day)
 		log.Enqueue(t.Context(), audit.Entry{Action: protocol.AuditOpened})
 		time.Sleep(12 * day)
-		if got, err := log.Stored(t.Context(), 0, 9); err != nil || len(got) != 2 || got[0].What != protocol.AuditOpened || got[1].What != protocol.AuditLogPruned {
+		got, err := log.Stored(t.Context(), 0, 9)
+		if err != nil || len(got) != 2 || got[0].What != protocol.AuditOpened || got[1].What != protocol.AuditLogPruned {
 			t.Errorf("records = %+v, %v", got, err)
 		}
 	})
@@ -89,7 +91,8 @@ func TestBulkAlertNeedsManyDifferentFilesWithinAnHour(t *testing.T) {
 				log.Enqueue(t.Context(), audit.Entry{Action: c.action, Account: "p1", Object: fmt.Sprint(i % c.distinct)})
 				time.Sleep(c.interval)
 			}
-			if got, err := log.Find(t.Context(), audit.Query{Categories: []protocol.AuditCategory{protocol.AuditAlerts}, Limit: 9}); err != nil || len(got) != c.wantAlerts {
+			got, err := log.Find(t.Context(), audit.Query{Categories: []protocol.AuditCategory{protocol.AuditAlerts}, Limit: 9})
+			if err != nil || len(got) != c.wantAlerts {
 				t.Errorf("%s: %d alerts, want %d; error: %v", name, len(got), c.wantAlerts, err)
 			}
 		})

@@ -55,7 +55,8 @@ func (d bulkDetector) observe(r protocol.AuditRecord) (alert protocol.AuditRecor
 	if r.At.Sub(c.lastAlert).Abs() < bulkWindow {
 		return alert, false
 	}
-	if c.timeByFile[cmp.Or(r.Object, r.Title)] = r.At; len(c.timeByFile) < key.limit {
+	c.timeByFile[cmp.Or(r.Object, r.Title)] = r.At
+	if len(c.timeByFile) < key.limit {
 		return alert, false
 	}
 	maps.DeleteFunc(c.timeByFile, func(_ string, at time.Time) bool { return r.At.Sub(at).Abs() >= bulkWindow })

@@ -75,7 +75,9 @@ func SourceOf(ctx context.Context) *Source {
 // SetAccount sets the account, its name and the device, unless they are set already.
 func (s *Source) SetAccount(id, name string, device protocol.Device) {
 	if s.Account == "" {
-		s.Account, s.Name, s.Device = id, name, device
+		s.Account = id
+		s.Name = name
+		s.Device = device
 	}
 }
 
@@ -93,7 +95,8 @@ func (l *Log) newRecord(ctx context.Context, e Entry) protocol.AuditRecord {
 		ReportID: e.ReportID, DeviceTime: e.DeviceTime,
 	}
 	if r.Person == source.Account {
-		r.Name, r.Device = source.Name, source.Device
+		r.Name = source.Name
+		r.Device = source.Device
 	}
 	if r.Name == "" && r.Person != "" { // the server may act before NameOf is set
 		r.Name = l.NameOf(r.Person)

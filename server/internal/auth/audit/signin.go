@@ -50,7 +50,9 @@ func (l *Log) RecordSignIn(ctx context.Context, entry protocol.SignInRecord, rem
 // within an hour are aggregated into one entry.
 func (l *Log) RecordRefusal(ctx context.Context, entry protocol.SignInRecord, remoteAddr string) error {
 	address := parseAddress(remoteAddr)
-	entry.What, entry.At, entry.Times = protocol.SignInRefused, l.timestamp(), 1
+	entry.What = protocol.SignInRefused
+	entry.At = l.timestamp()
+	entry.Times = 1
 	setAddress(&entry, address)
 	return l.writeOrAggregate(ctx, similarEntryKey{entry.What, entry.Person, entry.Code, networkPrefixOf(address)}, entry, 1)
 }
@@ -69,7 +71,8 @@ func (l *Log) writeOrAggregate(ctx context.Context, key similarEntryKey, entry p
 		g = &similarEntryCounter{windowEnd: entry.At.Add(aggregationWindow)}
 		l.groups[key] = g
 	}
-	if g.entryCount++; g.entryCount <= maxIndividual {
+	g.entryCount++
+	if g.entryCount <= maxIndividual {
 		toWrite = append(toWrite, entry)
 	} else {
 		entry.Times = g.unwrittenEntry.Times + 1

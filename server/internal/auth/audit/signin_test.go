@@ -25,7 +25,8 @@ func newFixture(t *testing.T) *fixture {
 func (fx *fixture) recordRefusals(person, from string, count int) {
 	fx.t.Helper()
 	for range count {
-		if err := fx.log.RecordRefusal(fx.t.Context(), protocol.SignInRecord{Person: person, Code: protocol.CodeWrongPIN}, from); err != nil {
+		err := fx.log.RecordRefusal(fx.t.Context(), protocol.SignInRecord{Person: person, Code: protocol.CodeWrongPIN}, from)
+		if err != nil {
 			fx.t.Fatal(err)
 		}
 	}
@@ -50,7 +51,8 @@ func TestGuessingDoesNotFillTheLog(t *testing.T) {
 	}
 	fx.recordRefusals("p2", "192.168.1.20:50000", 1)
 	fx.recordRefusals("p2", "192.168.1.21:50000", 1)
-	found, count := fx.entries(), 0
+	found := fx.entries()
+	count := 0
 	for _, l := range found {
 		count += l.Times
 	}
@@ -92,7 +94,8 @@ func TestFloodsAreAggregated(t *testing.T) {
 	if err := fx.log.RecordSignIn(t.Context(), protocol.SignInRecord{What: protocol.SignedIn, Person: "honest"}, ""); err != nil {
 		t.Fatal(err)
 	}
-	found, count := fx.entries(), 0
+	found := fx.entries()
+	count := 0
 	for _, l := range found {
 		count += max(l.Times, 1)
 	}

@@ -67,7 +67,8 @@ func newSnapshot(entries []entry) *snapshot {
 	s := &snapshot{entries, map[string]bool{}, map[string]bool{}}
 	for _, e := range entries {
 		if e.Approved {
-			s.approvedIDs[e.ID], s.approvedKeys[e.KeyDigest] = true, e.KeyDigest != ""
+			s.approvedIDs[e.ID] = true
+			s.approvedKeys[e.KeyDigest] = e.KeyDigest != ""
 		}
 	}
 	return s
@@ -146,7 +147,8 @@ func (l *List) Add(ctx context.Context, devices ...Device) error {
 		for _, d := range devices {
 			i := indexOf(entries, d)
 			if i < 0 && len(entries) < maxDevices {
-				i, entries = len(entries), append(entries, l.newEntry(d))
+				i = len(entries)
+				entries = append(entries, l.newEntry(d))
 			}
 			if i >= 0 {
 				entries[i].Approved = true
@@ -164,7 +166,9 @@ func (l *List) Decide(ctx context.Context, approvalID string, approve bool) (d D
 		if i < 0 {
 			return nil, ErrNotFound
 		}
-		if d, entries[i].Approved = entries[i].Device, approve; !approve {
+		d = entries[i].Device
+		entries[i].Approved = approve
+		if !approve {
 			entries = slices.Delete(entries, i, i+1)
 		}
 		return entries, nil

@@ -44,7 +44,9 @@ func (s *Service) Run(ctx context.Context) {
 func (s *Service) Check(ctx context.Context) {
 	s.mu.Lock()
 	s.checksStarted++
-	number, dir, client := s.checksStarted, s.directory, s.oidc
+	number := s.checksStarted
+	dir := s.directory
+	client := s.oidc
 	s.mu.Unlock()
 
 	var entries []entry
@@ -76,7 +78,8 @@ func (s *Service) Check(ctx context.Context) {
 	s.deleteLinksOfRemovedPeople(ctx)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.lastCheckApplied = number; listed {
+	s.lastCheckApplied = number
+	if listed {
 		s.entries = entries
 	}
 	if dir != nil {
@@ -92,12 +95,14 @@ func (s *Service) recordCheck(check *protocol.IdentityCheck, kind string, err er
 	next := protocol.IdentityCheck{At: s.config.Now().UTC().Truncate(time.Second)}
 	if err != nil {
 		detail := []rune(err.Error())
-		next.Problem, next.Detail = protocol.IdentityUnreachable, string(detail[:min(len(detail), maxDetailRunes)])
+		next.Problem = protocol.IdentityUnreachable
+		next.Detail = string(detail[:min(len(detail), maxDetailRunes)])
 	}
 	untrusted, isUntrusted := errors.AsType[*untrustedError](err)
 	switch {
 	case isUntrusted:
-		next.Problem, next.Certificate = protocol.IdentityUntrusted, untrusted.fingerprint
+		next.Problem = protocol.IdentityUntrusted
+		next.Certificate = untrusted.fingerprint
 	case errors.Is(err, errServiceAccountRejected):
 		next.Problem = protocol.IdentityRejected
 	case errors.Is(err, errBadResponse):
@@ -138,11 +143,15 @@ func (s *Service) applyLocks(ctx context.Context, entries []entry) (err error) {
 	for _, e := range entries {
 		disabledByID[e.ID] = e.Disabled
 	}
-	state, links, active, missing := s.config.Roster.State(), s.copyLinks(), 0, 0
+	state := s.config.Roster.State()
+	links := s.copyLinks()
+	active := 0
+	missing := 0
 	maps.DeleteFunc(links, func(person roster.PersonID, l link) bool { return l.Account == "" || state.People[person].ID == "" })
 	for person, l := range links {
 		if _, found := disabledByID[l.Account]; !state.Locked[person] {
-			if active++; !found {
+			active++
+			if !found {
 				missing++
 			}
 		}

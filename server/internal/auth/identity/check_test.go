@@ -22,7 +22,8 @@ func pinnedOIDCSettings(r room, s *httptest.Server, path string) protocol.Identi
 
 func TestChecksDoNotQuoteOtherServices(t *testing.T) { // [G22]
 	other := newTLSServer(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if w.Header().Set("Content-Type", "text/secret"); strings.HasPrefix(r.URL.Path, "/closed") {
+		w.Header().Set("Content-Type", "text/secret")
+		if strings.HasPrefix(r.URL.Path, "/closed") {
 			w.WriteHeader(http.StatusForbidden)
 		}
 		_, _ = fmt.Fprint(w, "secret")
@@ -36,21 +37,24 @@ func TestChecksDoNotQuoteOtherServices(t *testing.T) { // [G22]
 		}
 	}
 	ldap := protocol.LDAPSettings{URL: strings.Replace(other.URL, "https://127.0.0.1", "ldaps://localhost", 1), User: "u", Password: "p", BaseDN: "dc=vn"}
-	if got := r.provider("PUT", "", protocol.IdentitySettings{LDAP: ldap}).LDAPCheck; got.Problem != protocol.IdentityUntrusted || strings.Contains(got.Detail, "example.com") {
+	got := r.provider("PUT", "", protocol.IdentitySettings{LDAP: ldap}).LDAPCheck
+	if got.Problem != protocol.IdentityUntrusted || strings.Contains(got.Detail, "example.com") {
 		t.Errorf("a certificate for example.com: %+v", got)
 	}
 }
 
 // A provider's metadata can name any address as its token endpoint, and administrators read the warnings.
 func TestSignInWarningDoesNotQuoteOtherServices(t *testing.T) { // [G22]
-	metadata, mux := &oidctest.Server{}, http.NewServeMux()
+	metadata := &oidctest.Server{}
+	mux := http.NewServeMux()
 	mux.Handle("/", metadata)
 	mux.HandleFunc("/auth", new(fakeProvider).authorize)
 	mux.HandleFunc("/token", func(w http.ResponseWriter, _ *http.Request) { http.Error(w, "internal page", http.StatusForbidden) })
 	provider := newTLSServer(t, mux)
 	metadata.SetIssuer("https://" + provider.Listener.Addr().String())
 	provider.StartTLS()
-	r, log := newRoom(t), slog.New(logbuffer.New(slog.DiscardHandler))
+	r := newRoom(t)
+	log := slog.New(logbuffer.New(slog.DiscardHandler))
 	r.Stop()
 	r.SetLogger(log)
 	r.Start()

@@ -68,7 +68,8 @@ func startGlewlwyd(t *testing.T) *client {
 	dir, address := t.TempDir(), freeAddress(t)
 	proxy := newTLSServer(t, httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: address}))
 	proxy.StartTLS()
-	database, config := filepath.Join(dir, "db"), filepath.Join(dir, "conf")
+	database := filepath.Join(dir, "db")
+	config := filepath.Join(dir, "conf")
 	runProgram(t, "sqlite3", database, "PRAGMA synchronous=OFF", ".read /usr/share/dbconfig-common/data/glewlwyd/install/sqlite3")
 	_, port, _ := net.SplitHostPort(address)
 	must(t, os.WriteFile(config, fmt.Appendf(nil, glewlwydConfig, port, proxy.URL, database), 0o600))
@@ -90,7 +91,8 @@ func startGlewlwyd(t *testing.T) *client {
 }
 
 func TestSignInWithGlewlwyd(t *testing.T) { // [G21]
-	admin, r := startGlewlwyd(t), newRoom(t)
+	admin := startGlewlwyd(t)
+	r := newRoom(t)
 	admin.call("POST", "/client/", object{"client_id": "room", "client_secret": "secret", "confidential": true, "enabled": true, "scope": []string{},
 		"redirect_uri": []string{r.URL + protocol.OIDCCallbackPath}, "authorization_type": []string{"code", "refresh_token"}, "token_endpoint_auth_method": []string{"client_secret_basic"}}, nil)
 	admin.call("POST", "/user/", object{"username": "tuong", "email": chairMail, "password": "Thu-nghiem-1", "enabled": true, "scope": []string{"openid", "email", "g_profile"}}, nil)
@@ -101,7 +103,8 @@ func TestSignInWithGlewlwyd(t *testing.T) { // [G21]
 	visit := func() (page string) {
 		var info protocol.RoomInfo
 		r.call("GET", "/v1/room", nil, &info)
-		browser, next := newClient(t, admin.base), ""
+		browser := newClient(t, admin.base)
+		next := ""
 		browser.http.CheckRedirect = func(req *http.Request, _ []*http.Request) error {
 			if strings.HasSuffix(req.URL.Path, "login.html") {
 				next = req.URL.Query().Get("callback_url")

@@ -62,7 +62,8 @@ func (s *Service) checkGrants(ctx context.Context) {
 }
 
 func (s *Service) checkGrant(ctx context.Context, f oidcFlow, person roster.PersonID, old grant) error {
-	now, g := s.config.Now(), old
+	now := s.config.Now()
+	g := old
 	if now.Sub(g.triedAt).Abs() < grantRefreshInterval && !g.Refused {
 		return nil
 	}
@@ -73,17 +74,20 @@ func (s *Service) checkGrant(ctx context.Context, f oidcFlow, person roster.Pers
 	sessions = slices.DeleteFunc(sessions, func(o account.Session) bool {
 		return !o.IsExternal() || o.PendingWipe != "" || s.config.Accounts.IsExpired(o)
 	})
-	if g.triedAt = now; g.Client != f.name() {
+	g.triedAt = now
+	if g.Client != f.name() {
 		g.RefreshToken = ""
 	}
 	if len(sessions) > 0 && g.RefreshToken != "" {
 		switch token, err := f.refresh(ctx, g.RefreshToken); {
 		case err == nil:
-			g.RefreshToken, g.ConfirmedAt = token, now
+			g.RefreshToken = token
+			g.ConfirmedAt = now
 		case isNetworkError(err):
 			return err
 		case isGrantRefused(err):
-			g.RefreshToken, g.Refused = "", true
+			g.RefreshToken = ""
+			g.Refused = true
 		}
 	}
 	s.changeMu.Lock()
@@ -167,11 +171,13 @@ func (s *Service) grantOf(person roster.PersonID) grant {
 func (s *Service) saveGrant(ctx context.Context, person roster.PersonID, g grant) error {
 	old := s.grantOf(person)
 	s.mu.Lock()
-	if s.grants[person] = g; g == (grant{}) { // also if the disk is full: the old token may be used up
+	s.grants[person] = g
+	if g == (grant{}) { // also if the disk is full: the old token may be used up
 		delete(s.grants, person)
 	}
 	s.mu.Unlock()
-	switch old.triedAt = g.triedAt; g {
+	old.triedAt = g.triedAt
+	switch g {
 	case grant{}:
 		return s.config.KV.Delete(ctx, GrantKeyPrefix+string(person))
 	case old:

@@ -27,13 +27,15 @@ func (r room) isSignedInAfter(d time.Duration, device *client) bool {
 func (p *fakeProvider) answerRefreshesWith(status int, code string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.refreshStatus, p.refreshError = status, code
+	p.refreshStatus = status
+	p.refreshError = code
 }
 
 func TestSessionsEndWhenTheProviderRefusesTheToken(t *testing.T) { // [G26]
 	r, p := newRoomWithFakeProvider(t)
 	p.answerRefreshesWith(http.StatusOK, "")
-	device, withPIN := r.signIn(servertest.Chair, p.visit(r, nil), ""), newClient(t, r.URL)
+	device := r.signIn(servertest.Chair, p.visit(r, nil), "")
+	withPIN := newClient(t, r.URL)
 	withPIN.token = r.SignIn(servertest.Chair)
 	for range 2 { // the provider accepts each token once
 		if !r.isSignedInAfter(8*24*time.Hour, device) {
@@ -43,11 +45,13 @@ func TestSessionsEndWhenTheProviderRefusesTheToken(t *testing.T) { // [G26]
 		r.Start()
 	}
 	for status, code := range map[int]string{http.StatusUnauthorized: "invalid_client", http.StatusBadGateway: ""} {
-		if p.answerRefreshesWith(status, code); !r.isSignedInAfter(24*time.Hour, device) {
+		p.answerRefreshesWith(status, code)
+		if !r.isSignedInAfter(24*time.Hour, device) {
 			t.Fatalf("status %d ends the session", status)
 		}
 	}
-	if p.answerRefreshesWith(http.StatusBadRequest, "invalid_grant"); r.isSignedInAfter(5*time.Minute, device) || !r.isSignedInAfter(0, withPIN) {
+	p.answerRefreshesWith(http.StatusBadRequest, "invalid_grant")
+	if r.isSignedInAfter(5*time.Minute, device) || !r.isSignedInAfter(0, withPIN) {
 		t.Error("a refusal must end the session from the provider, and no other")
 	}
 }
@@ -59,7 +63,8 @@ func TestSessionWithoutRefreshTokenEndsUnlessTheProviderIsDown(t *testing.T) { /
 		t.Error("the session must last 12 hours")
 	}
 	device = r.signIn(servertest.Chair, p.visit(r, nil), "")
-	if p.Close(); !r.isSignedInAfter(10*24*time.Hour, device) {
+	p.Close()
+	if !r.isSignedInAfter(10*24*time.Hour, device) {
 		t.Error("an outage ends the session")
 	}
 }
@@ -87,7 +92,8 @@ func TestRefreshTokenIsEncryptedAndGoesOnlyToItsClient(t *testing.T) { // [G26]
 		t.Errorf("the token is readable in one of %q", files)
 	}
 	settings := r.provider("GET", "", nil).Settings
-	settings.OIDC.ClientID, settings.OIDC.ClientSecret = "another", "secret"
+	settings.OIDC.ClientID = "another"
+	settings.OIDC.ClientSecret = "secret"
 	r.provider("PUT", "", settings)
 	r.isSignedInAfter(time.Hour, device)
 	p.mu.Lock()
@@ -114,10 +120,12 @@ func TestRefusedTokenInterruptsNoSitting(t *testing.T) { // [G26]
 	if !r.isSignedInAfter(23*time.Hour, device) || r.isSignedInAfter(time.Hour, device) {
 		t.Fatal("in a sitting, the session must last 24 hours")
 	}
-	if device = r.signIn(servertest.Chair, p.visit(r, nil), ""); !r.isSignedInAfter(time.Hour, device) {
+	device = r.signIn(servertest.Chair, p.visit(r, nil), "")
+	if !r.isSignedInAfter(time.Hour, device) {
 		t.Fatal("the session ends during the sitting")
 	}
-	if run(device, meeting.Close{}); r.isSignedInAfter(0, device) {
+	run(device, meeting.Close{})
+	if r.isSignedInAfter(0, device) {
 		t.Error("the session outlasts the sitting")
 	}
 }

@@ -134,8 +134,14 @@ func (s *Service) OnLocked(f func(roster.PersonID)) {
 func (s *Service) useSettings(settings protocol.IdentitySettings) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.settings, s.directory, s.oidc, s.entries, s.codes = settings, nil, nil, nil, map[roster.PersonID]signInCode{}
-	s.ldapCheck, s.oidcCheck, s.lastCheckApplied = protocol.IdentityCheck{}, protocol.IdentityCheck{}, s.checksStarted
+	s.settings = settings
+	s.directory = nil
+	s.oidc = nil
+	s.entries = nil
+	s.codes = map[roster.PersonID]signInCode{}
+	s.ldapCheck = protocol.IdentityCheck{}
+	s.oidcCheck = protocol.IdentityCheck{}
+	s.lastCheckApplied = s.checksStarted
 	if settings.LDAP.URL != "" {
 		s.directory = s.openDirectory(settings.LDAP)
 	}
@@ -154,7 +160,8 @@ func (s *Service) SaveSettings(ctx context.Context, in protocol.IdentitySettings
 		return err
 	}
 	detail := fmt.Sprintf("ldap=%s base=%s group=%s oidc=%s", in.LDAP.URL, in.LDAP.BaseDN, in.LDAP.Group, in.OIDC.Issuer)
-	if err := s.config.AuditLog.Record(ctx, audit.Entry{Action: protocol.AuditSettingChanged, Account: string(by), Object: "/v1/identity-provider", Detail: detail}); err != nil {
+	err = s.config.AuditLog.Record(ctx, audit.Entry{Action: protocol.AuditSettingChanged, Account: string(by), Object: "/v1/identity-provider", Detail: detail})
+	if err != nil {
 		return err
 	}
 	if err := s.put(ctx, settingsKey, in); err != nil {
@@ -199,7 +206,8 @@ func (s *Service) saveLink(ctx context.Context, person roster.PersonID, l link) 
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.links[person] = l; l == (link{}) {
+	s.links[person] = l
+	if l == (link{}) {
 		delete(s.links, person)
 	}
 	return nil
@@ -233,7 +241,10 @@ func (s *Service) CanVerify(person roster.PersonID) bool {
 // directory password would bypass the provider's second factor.
 func (s *Service) Verify(ctx context.Context, person roster.PersonID, secret string) error {
 	s.mu.Lock()
-	dir, id, usesOIDC, code := s.directory, s.links[person].Account, s.oidc != nil, s.codes[person]
+	dir := s.directory
+	id := s.links[person].Account
+	usesOIDC := s.oidc != nil
+	code := s.codes[person]
 	s.mu.Unlock()
 	switch {
 	case usesOIDC && code.matches(secret, s.config.Now()):

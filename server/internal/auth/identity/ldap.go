@@ -80,7 +80,8 @@ func (d *ldapDirectory) withSession(ctx context.Context, use func(*ldapSession) 
 	if err != nil {
 		return err
 	}
-	implicitTLS, port := u.Scheme == "ldaps", ldap.DefaultLdapPort
+	implicitTLS := u.Scheme == "ldaps"
+	port := ldap.DefaultLdapPort
 	if implicitTLS {
 		port = ldap.DefaultLdapsPort
 	}
@@ -95,7 +96,8 @@ func (d *ldapDirectory) withSession(ctx context.Context, use func(*ldapSession) 
 		return redactLDAPError(err)
 	}
 	defer func() { _ = conn.Close() }() // nothing was written to the directory
-	if err := conn.Bind(d.settings.User, d.settings.Password); ldap.IsErrorAnyOf(err, ldap.LDAPResultInvalidCredentials, ldap.LDAPResultInvalidDNSyntax) {
+	err = conn.Bind(d.settings.User, d.settings.Password)
+	if ldap.IsErrorAnyOf(err, ldap.LDAPResultInvalidCredentials, ldap.LDAPResultInvalidDNSyntax) {
 		return fmt.Errorf("%w: %w", errServiceAccountRejected, err)
 	} else if err != nil {
 		return redactLDAPError(err)
@@ -144,9 +146,11 @@ func startTLS(ctx context.Context, raw net.Conn, implicit bool, config *tls.Conf
 
 // search returns the selected accounts that also match the filter, which may be empty.
 func (s *ldapSession) search(filter string) (found []*ldap.Entry, err error) {
-	class, memberOf := "(objectClass=inetOrgPerson)", "memberOf"
+	class := "(objectClass=inetOrgPerson)"
+	memberOf := "memberOf"
 	if s.isActiveDirectory {
-		class, memberOf = "(objectCategory=person)(objectClass=user)(!(isCriticalSystemObject=TRUE))", "memberOf:"+nestedMembershipOID+":"
+		class = "(objectCategory=person)(objectClass=user)(!(isCriticalSystemObject=TRUE))"
+		memberOf = "memberOf:" + nestedMembershipOID + ":"
 	}
 	if s.settings.Group != "" {
 		filter += "(" + memberOf + "=" + ldap.EscapeFilter(s.settings.Group) + ")"
@@ -160,7 +164,8 @@ func (s *ldapSession) search(filter string) (found []*ldap.Entry, err error) {
 		} else if err != nil {
 			return nil, err
 		}
-		if found = append(found, page.Entries...); len(found) > maxEntries {
+		found = append(found, page.Entries...)
+		if len(found) > maxEntries {
 			return nil, fmt.Errorf("%w: more than %d accounts; set a group or a narrower base DN", errBadResponse, maxEntries)
 		}
 		next, _ := ldap.FindControl(page.Controls, ldap.ControlTypePaging).(*ldap.ControlPaging)
@@ -257,7 +262,8 @@ func organizationalUnits(entryDN, baseDN string) (names []string) {
 	}
 	for _, rdn := range slices.Backward(dn.RDNs[:max(0, len(dn.RDNs)-len(base.RDNs))]) {
 		for _, part := range rdn.Attributes {
-			if name, ok := text.CleanLine(part.Value, 1, org.MaxText); ok && strings.EqualFold(part.Type, "ou") && len(names) < org.MaxUnitDepth {
+			name, ok := text.CleanLine(part.Value, 1, org.MaxText)
+			if ok && strings.EqualFold(part.Type, "ou") && len(names) < org.MaxUnitDepth {
 				names = append(names, name)
 			}
 		}

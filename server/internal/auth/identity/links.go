@@ -29,17 +29,21 @@ func (s *Service) Status(ctx context.Context) (protocol.IdentityProvider, error)
 		return protocol.IdentityProvider{}, err
 	}
 	s.mu.Lock()
-	out, entries := protocol.IdentityProvider{Settings: s.settings, LDAPCheck: s.ldapCheck, OIDCCheck: s.oidcCheck}, s.entries
+	out := protocol.IdentityProvider{Settings: s.settings, LDAPCheck: s.ldapCheck, OIDCCheck: s.oidcCheck}
+	entries := s.entries
 	s.mu.Unlock()
-	out.Settings.LDAP.Password, out.Settings.OIDC.ClientSecret = "", ""
+	out.Settings.LDAP.Password = ""
+	out.Settings.OIDC.ClientSecret = ""
 	out.Accounts = listAccounts(entries, s.copyLinks(), s.config.Roster.State(), contacts)
 	return out, nil
 }
 
 // listAccounts returns the directory's accounts, and a row for each link that none of them has.
 func listAccounts(entries []entry, links map[roster.PersonID]link, state roster.State, contacts map[roster.PersonID]roster.Contact) (out []protocol.DirectoryAccount) {
-	personByAccount, unlinkedByMail := map[string]roster.PersonID{}, map[string][]roster.Person{}
-	matcher, isUnlinked := roster.NewMatcher(state.Org, state.SortedPeople()), map[roster.PersonID]bool{}
+	personByAccount := map[string]roster.PersonID{}
+	unlinkedByMail := map[string][]roster.Person{}
+	matcher := roster.NewMatcher(state.Org, state.SortedPeople())
+	isUnlinked := map[roster.PersonID]bool{}
 	for _, p := range state.SortedPeople() {
 		if id := links[p.ID].Account; id != "" {
 			personByAccount[id] = p.ID
@@ -52,11 +56,13 @@ func listAccounts(entries []entry, links map[roster.PersonID]link, state roster.
 	}
 	for _, e := range entries {
 		row := e.DirectoryAccount
-		if row.Person = personByAccount[e.ID]; row.Person != "" {
+		row.Person = personByAccount[e.ID]
+		if row.Person != "" {
 			delete(links, row.Person)
 		} else {
 			found := slices.Concat(unlinkedByMail[strings.ToLower(e.contact.Mail)], matcher.Match(e.Name, org.Post{}).Candidates)
-			if row.Candidates, row.HasNamesake = candidatesFor(found, isUnlinked); !e.Disabled && !row.HasNamesake {
+			row.Candidates, row.HasNamesake = candidatesFor(found, isUnlinked)
+			if !e.Disabled && !row.HasNamesake {
 				matcher.Add(roster.Person{ID: roster.PersonID("account " + e.ID), Name: e.Name}, org.Post{})
 			}
 		}
@@ -213,7 +219,8 @@ func (s *Service) storeNewLink(ctx context.Context, person roster.PersonID, l li
 
 // addPerson adds an account's person, last in the order of precedence and without any rights, and their missing units.
 func (s *Service) addPerson(ctx context.Context, id roster.PersonID, e entry, by roster.PersonID) error {
-	state, actor := s.config.Roster.State(), roster.Actor{Person: by}
+	state := s.config.Roster.State()
+	actor := roster.Actor{Person: by}
 	add := roster.SetPerson{Person: roster.Person{ID: id, Kind: roster.KindPerson, Position: e.Position}}
 	add.Person.Name, add.Person.Honorific = roster.ParseName(e.Name, "")
 	for _, p := range state.People {

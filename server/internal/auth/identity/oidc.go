@@ -139,7 +139,8 @@ func (s *Service) newOIDCFlow(ctx context.Context) (f oidcFlow, err error) {
 	if f.oidcClient == nil {
 		return f, ErrNoOIDC
 	}
-	if f.provider = f.oidcClient.provider.Load(); f.provider == nil {
+	f.provider = f.oidcClient.provider.Load()
+	if f.provider == nil {
 		if f.provider, err = f.discover(ctx); err != nil {
 			return f, fmt.Errorf("%w: %w", account.ErrProviderUnavailable, err)
 		}
@@ -256,7 +257,8 @@ func (f oidcFlow) identify(ctx context.Context, token *oauth2.Token, browserSecr
 			return "", "", fmt.Errorf("user info: %w", redactOIDCError(err))
 		}
 		if info.Subject == id.Subject {
-			claims.Email, claims.EmailVerified = info.Email, info.EmailVerified
+			claims.Email = info.Email
+			claims.EmailVerified = info.EmailVerified
 		}
 	}
 	if f.settings.TrustEmail || fmt.Sprint(claims.EmailVerified) == "true" {
@@ -268,7 +270,8 @@ func (f oidcFlow) identify(ctx context.Context, token *oauth2.Token, browserSecr
 // personOfSubject returns the person who is linked to a subject. At the first sign-in, it links the only person with the
 // e-mail address. Later sign-ins use only the subject, so a reassigned address gives no access to the account.
 func (s *Service) personOfSubject(ctx context.Context, subject, mail string) (roster.PersonID, error) {
-	people, links := s.config.Roster.State().People, s.copyLinks()
+	people := s.config.Roster.State().People
+	links := s.copyLinks()
 	for person, l := range links {
 		if l.Subject == subject && people[person].ID != "" {
 			return person, nil
@@ -288,11 +291,13 @@ func (s *Service) personOfSubject(ctx context.Context, subject, mail string) (ro
 	if len(matches) != 1 || links[matches[0]].Subject != "" {
 		return "", ErrUnknownAccount
 	}
-	person, l := matches[0], links[matches[0]]
+	person := matches[0]
+	l := links[matches[0]]
 	if err := s.checkLinkable(ctx, person); err != nil {
 		return "", fmt.Errorf("%w: %w", ErrUnknownAccount, err)
 	}
-	if l.Subject = subject; l.Login == "" {
+	l.Subject = subject
+	if l.Login == "" {
 		l.Login = mail
 	}
 	return person, s.storeNewLink(ctx, person, l, "")

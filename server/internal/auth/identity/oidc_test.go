@@ -55,7 +55,8 @@ func newTLSServer(t *testing.T, handler http.Handler) *httptest.Server {
 }
 
 func newRoomWithFakeProvider(t *testing.T) (room, *fakeProvider) {
-	p, mux := &fakeProvider{key: newKey()}, http.NewServeMux()
+	p := &fakeProvider{key: newKey()}
+	mux := http.NewServeMux()
 	metadata := &oidctest.Server{PublicKeys: []oidctest.PublicKey{{PublicKey: p.key.Public(), KeyID: "k", Algorithm: oidc.ES256}}, Algorithms: []string{oidc.ES256}}
 	mux.Handle("/", metadata)
 	mux.HandleFunc("/auth", p.authorize)
@@ -81,13 +82,17 @@ func (p *fakeProvider) issueToken(w http.ResponseWriter, r *http.Request) {
 	defer p.mu.Unlock()
 	w.Header().Set("Content-Type", "application/json")
 	if _, _, isInHeader := r.BasicAuth(); r.FormValue("grant_type") == "refresh_token" {
-		status, code := p.refreshStatus, p.refreshError
+		status := p.refreshStatus
+		code := p.refreshError
 		if !isInHeader {
-			status, code = http.StatusUnauthorized, "invalid_client"
+			status = http.StatusUnauthorized
+			code = "invalid_client"
 		} else if r.FormValue("refresh_token") != strconv.Itoa(p.lastToken) {
-			status, code = http.StatusBadRequest, "invalid_grant"
+			status = http.StatusBadRequest
+			code = "invalid_grant"
 		}
-		if w.WriteHeader(status); status == http.StatusOK {
+		w.WriteHeader(status)
+		if status == http.StatusOK {
 			p.lastToken++
 		}
 		_ = json.NewEncoder(w).Encode(map[string]string{"error": code, "access_token": "a", "refresh_token": strconv.Itoa(p.lastToken)})
@@ -202,7 +207,8 @@ func TestLevel3RefusesPINOfLinkedPersonUnlessProviderIsDown(t *testing.T) { // [
 		must(t, r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetProfile{Profile: profile}))
 		_, reply := newClient(t, r.URL).do("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: pin, Device: protocol.Device{ID: "tablet"}})
 		var got protocol.Problem
-		if must(t, json.Unmarshal([]byte(reply), &got)); got.Code != wantCode {
+		must(t, json.Unmarshal([]byte(reply), &got))
+		if got.Code != wantCode {
 			t.Errorf("%s in the profile %q: %s, want the code %q", person, profile, reply, wantCode)
 		}
 	}

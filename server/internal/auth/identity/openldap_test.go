@@ -36,7 +36,9 @@ overlay ppolicy
 func startOpenLDAP(t *testing.T) (_ ldapServer, url string) {
 	prereq.SkipInQuickTier(t, "OpenLDAP")
 	prereq.RequirePrograms(t, "/usr/sbin/slapd")
-	dir, address, certificates := t.TempDir(), freeAddress(t), newTLSServer(t, nil)
+	dir := t.TempDir()
+	address := freeAddress(t)
+	certificates := newTLSServer(t, nil)
 	certificates.StartTLS()
 	key, err := x509.MarshalPKCS8PrivateKey(certificates.TLS.Certificates[0].PrivateKey)
 	must(t, err)

@@ -110,8 +110,10 @@ func (r room) configure(settings protocol.IdentitySettings) protocol.IdentityPro
 	if cmp.Or(state.LDAPCheck.Problem, state.OIDCCheck.Problem) != protocol.IdentityUntrusted {
 		r.t.Fatalf("a self-signed certificate gives %+v", state)
 	}
-	state.Settings.LDAP.Certificate, state.Settings.OIDC.Certificate = state.LDAPCheck.Certificate, state.OIDCCheck.Certificate
-	if state = r.provider("PUT", "", state.Settings); state.LDAPCheck.Problem+state.OIDCCheck.Problem != "" {
+	state.Settings.LDAP.Certificate = state.LDAPCheck.Certificate
+	state.Settings.OIDC.Certificate = state.OIDCCheck.Certificate
+	state = r.provider("PUT", "", state.Settings)
+	if state.LDAPCheck.Problem+state.OIDCCheck.Problem != "" {
 		r.t.Fatalf("a pinned certificate gives %+v", state)
 	}
 	return state
@@ -123,7 +125,8 @@ func (r room) signIn(person, secret, wantCode string) *client {
 	device := newClient(r.t, r.URL)
 	_, reply := device.do("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: secret, External: true, Device: protocol.Device{ID: rand.Text()}})
 	var got struct{ Token, Code string }
-	if must(r.t, json.Unmarshal([]byte(reply), &got)); got.Code != wantCode {
+	must(r.t, json.Unmarshal([]byte(reply), &got))
+	if got.Code != wantCode {
 		r.t.Fatalf("sign-in of %s: %s, want the code %q", person, reply, wantCode)
 	}
 	device.token = got.Token
@@ -135,10 +138,15 @@ func startProgram(t *testing.T, isReady func() bool, name string, args ...string
 	t.Helper()
 	log, err := os.Create(filepath.Join(t.TempDir(), "output"))
 	must(t, err)
-	cmd, exited := exec.CommandContext(t.Context(), name, args...), make(chan struct{})
+	cmd := exec.CommandContext(t.Context(), name, args...)
+	exited := make(chan struct{})
 	cmd.Stdout, cmd.Stderr = log, log
 	must(t, cmd.Start())
-	go func() { _, _ = cmd.Wait(), log.Close(); close(exited) }()
+	go func() {
+		_ = cmd.Wait()
+		_ = log.Close()
+		close(exited)
+	}()
 	stop = func() { _ = cmd.Process.Kill(); <-exited }
 	t.Cleanup(stop)
 	for !isReady() {
@@ -158,16 +166,19 @@ func TestSpecExamplesAreAccepted(t *testing.T) { // [G22] [G23]
 		return bytes.ReplaceAll(body, []byte("dc1.hailam.gov.vn"), []byte("127.0.0.1:1"))
 	}
 	r := newRoom(t)
-	if got := r.provider("PUT", "", example("IdentitySettings")); got.LDAPCheck.Problem != protocol.IdentityUnreachable || got.Settings.LDAP.Password != "" {
+	got := r.provider("PUT", "", example("IdentitySettings"))
+	if got.LDAPCheck.Problem != protocol.IdentityUnreachable || got.Settings.LDAP.Password != "" {
 		t.Errorf("response %+v", got)
 	}
-	if status, reply := r.do("POST", providerPath+"/links", example("IdentityLinks")); status != http.StatusNotFound || !strings.Contains(reply, `"account"`) {
+	status, reply := r.do("POST", providerPath+"/links", example("IdentityLinks"))
+	if status != http.StatusNotFound || !strings.Contains(reply, `"account"`) {
 		t.Errorf("linking an unknown account: %d %s", status, reply)
 	}
 	r.Stop()
 	r.Start()
 	var info protocol.RoomInfo
-	if r.call("GET", "/v1/room", nil, &info); info.Identity.Kind != protocol.IdentityLDAP {
+	r.call("GET", "/v1/room", nil, &info)
+	if info.Identity.Kind != protocol.IdentityLDAP {
 		t.Errorf("after a restart the room offers %+v", info.Identity)
 	}
 }

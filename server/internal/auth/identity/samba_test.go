@@ -54,7 +54,8 @@ func (s ldapServer) set(dn, attribute string, values ...string) {
 
 func (s ldapServer) addADUser(login, parent string, attributes map[string]string) string {
 	s.t.Helper()
-	attributes["sAMAccountName"], attributes["userAccountControl"] = login, "512"
+	attributes["sAMAccountName"] = login
+	attributes["userAccountControl"] = "512"
 	attributes["unicodePwd"], _ = unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewEncoder().String(`"` + officePassword + `"`)
 	return s.add("CN="+login+","+parent, "user", attributes)
 }
@@ -67,7 +68,8 @@ func startSamba(t *testing.T) (_ ldapServer, host string) {
 	if os.Geteuid() != 0 {
 		prereq.SkipOrFailIfMissing(t, errors.New("a domain controller needs root"))
 	}
-	dir, host := t.TempDir(), fmt.Sprintf("127.89.%d.%d", rand.N(256), 1+rand.N(254)) //nolint:gosec // not a secret
+	dir := t.TempDir()
+	host = fmt.Sprintf("127.89.%d.%d", rand.N(256), 1+rand.N(254)) //nolint:gosec // not a secret
 	empty := filepath.Join(dir, "empty.conf")
 	must(t, os.WriteFile(empty, nil, 0o600))
 	args := []string{"domain", "provision", "-s", empty, "--targetdir=" + dir, "--realm=UBND.TEST", "--domain=UBND", "--server-role=dc", "--dns-backend=NONE",
@@ -119,15 +121,18 @@ func TestSignInWithSamba(t *testing.T) { // [G20] [G22] [G23] [G24]
 	if state := r.configure(settings); len(state.Accounts) != 3 {
 		t.Errorf("with StartTLS and no group: %+v", state.Accounts)
 	}
-	settings.LDAP.URL, settings.LDAP.Group = "ldaps://"+host, group
+	settings.LDAP.URL = "ldaps://" + host
+	settings.LDAP.Group = group
 	state := r.configure(settings)
 	chair := accountWithLogin(t, state, "tuong")
 	if len(state.Accounts) != 2 || len(chair.Candidates) != 1 || chair.Candidates[0].ID != servertest.Chair {
 		t.Fatalf("accounts %+v", state.Accounts)
 	}
 	state = r.provider("POST", "/links", protocol.IdentityLinks{Links: []protocol.IdentityLink{{Account: chair.ID, Person: servertest.Chair}, {Account: accountWithLogin(t, state, "duc").ID}}})
-	people, id := r.Services().Registry.Roster().State(), accountWithLogin(t, state, "duc").Person
-	if p := people.People[id]; p.Name != "Nguyễn Văn Đức" || p.Position != "Trưởng phòng" || len(people.Org.Path(people.Org.PositionsOf(id)[0].Unit)) != 2 {
+	people := r.Services().Registry.Roster().State()
+	id := accountWithLogin(t, state, "duc").Person
+	p := people.People[id]
+	if p.Name != "Nguyễn Văn Đức" || p.Position != "Trưởng phòng" || len(people.Org.Path(people.Org.PositionsOf(id)[0].Unit)) != 2 {
 		t.Errorf("imported %+v into %+v", p, people.Org)
 	}
 	r.signIn(string(id), "", protocol.CodeWrongPIN)
@@ -156,8 +161,12 @@ func TestSignInWithSamba(t *testing.T) { // [G20] [G22] [G23] [G24]
 
 // checkWrongSettings checks that each mistake in the settings is reported and locks nobody.
 func checkWrongSettings(r room, correct protocol.IdentitySettings, device *client) {
-	wrongPassword, wrongBase, wrongGroup := correct, correct, correct
-	wrongPassword.LDAP.Password, wrongBase.LDAP.BaseDN, wrongGroup.LDAP.Group = "wrong", "OU=None,"+officeDN, "CN=None,"+officeDN
+	wrongPassword := correct
+	wrongBase := correct
+	wrongGroup := correct
+	wrongPassword.LDAP.Password = "wrong"
+	wrongBase.LDAP.BaseDN = "OU=None," + officeDN
+	wrongGroup.LDAP.Group = "CN=None," + officeDN
 	for want, settings := range map[string]protocol.IdentitySettings{protocol.IdentityRejected: wrongPassword, protocol.IdentityBadResponse: wrongBase, protocol.IdentityManyMissing: wrongGroup, "": correct} {
 		settings.LDAP.Password = cmp.Or(settings.LDAP.Password, officePassword)
 		if got := r.provider("PUT", "", settings).LDAPCheck; got.Problem != want || strings.Contains(got.Detail, officePassword) {

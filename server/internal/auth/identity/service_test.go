@@ -39,8 +39,10 @@ type fakeDirectory struct {
 }
 
 func (d *fakeDirectory) list(context.Context, time.Time) ([]entry, error) {
-	entries, hook := slices.Clone(d.entries), d.beforeList
-	if d.beforeList = nil; hook != nil {
+	entries := slices.Clone(d.entries)
+	hook := d.beforeList
+	d.beforeList = nil
+	if hook != nil {
 		hook()
 	}
 	return entries, d.err
@@ -138,7 +140,8 @@ func (f fixture) check(wantProblem string, wantLocked ...roster.PersonID) {
 	for id := range f.config.Roster.State().Locked {
 		locked = append(locked, id)
 	}
-	if slices.Sort(locked); !slices.Equal(locked, wantLocked) || f.ldapCheck.Problem != wantProblem {
+	slices.Sort(locked)
+	if !slices.Equal(locked, wantLocked) || f.ldapCheck.Problem != wantProblem {
 		f.t.Errorf("locked %v with %+v, want %v with the problem %q", locked, f.ldapCheck, wantLocked, wantProblem)
 	}
 }
@@ -151,7 +154,8 @@ func TestPasswordAndPINAreNotInterchangeable(t *testing.T) { // [G20]
 		external, ok   bool
 	}{{"an", password, true, true}, {"an", pin, false, true}, {"an", pin, true, false}, {"an", password, false, false},
 		{"an", "", true, false}, {"binh", password, true, false}, {"binh", pin, false, true}, {"nobody", password, true, false}} {
-		if _, err := f.signIn(c.person, c.secret, c.external); c.ok && err != nil || !c.ok && !errors.Is(err, account.ErrInvalidCredentials) {
+		_, err := f.signIn(c.person, c.secret, c.external)
+		if c.ok && err != nil || !c.ok && !errors.Is(err, account.ErrInvalidCredentials) {
 			t.Errorf("%+v: %v", c, err)
 		}
 	}
@@ -172,7 +176,8 @@ func TestOutageLocksNobodyAndCostsNoAttempts(t *testing.T) { // [G20] [G24]
 	f := newFixture(t)
 	token, err := f.signIn("an", password, true)
 	f.must(err)
-	f.dir.err, f.dir.entries = errors.New("connection refused"), nil
+	f.dir.err = errors.New("connection refused")
+	f.dir.entries = nil
 	f.check(protocol.IdentityUnreachable)
 	for range 30 {
 		if _, err := f.signIn("an", password, true); !errors.Is(err, account.ErrProviderUnavailable) {
@@ -191,9 +196,12 @@ func TestLocksFollowTheDirectory(t *testing.T) { // [G24]
 	f.OnLocked(func(p roster.PersonID) { notified = append(notified, p) })
 	f.do(roster.LockPerson{Person: "binh", On: true})
 	all := slices.Clone(f.dir.entries)
-	f.dir.entries[1].Disabled, f.dir.entries[2].Disabled, f.dir.entries = true, true, f.dir.entries[:3]
+	f.dir.entries[1].Disabled = true
+	f.dir.entries[2].Disabled = true
+	f.dir.entries = f.dir.entries[:3]
 	f.check("", "an", "binh", "chi")
-	if slices.Sort(notified); !slices.Equal(notified, []roster.PersonID{"an", "chi"}) {
+	slices.Sort(notified)
+	if !slices.Equal(notified, []roster.PersonID{"an", "chi"}) {
 		t.Errorf("notified %v", notified)
 	}
 	f.do(roster.LockPerson{Person: "an"})
@@ -201,7 +209,9 @@ func TestLocksFollowTheDirectory(t *testing.T) { // [G24]
 
 	reopened, err := Open(t.Context(), f.config)
 	f.must(err)
-	f.Service, reopened.directory, f.dir.entries = reopened, f.dir, all
+	f.Service = reopened
+	reopened.directory = f.dir
+	f.dir.entries = all
 	f.check("", "binh") // an administrator made this lock
 
 	f.dir.entries[0].Disabled = true
@@ -272,7 +282,8 @@ func TestImportIsIdempotentAndReusesUnits(t *testing.T) { // [G23]
 		}
 	}
 	f.do(roster.RemovePerson{Person: "an"})
-	if f.check(""); f.linkOf("an") != (link{}) {
+	f.check("")
+	if f.linkOf("an") != (link{}) {
 		t.Error("a removed person's link is kept")
 	}
 }
@@ -327,7 +338,8 @@ func TestCanVerifyOnlyLinkedPeopleWhileTheDirectoryWorks(t *testing.T) { // [G25
 		t.Errorf("linked: %t, unlinked: %t", f.CanVerify("an"), f.CanVerify("binh"))
 	}
 	f.dir.err = errors.New("no route to host")
-	if f.check(protocol.IdentityUnreachable); f.CanVerify("an") {
+	f.check(protocol.IdentityUnreachable)
+	if f.CanVerify("an") {
 		t.Error("a PIN would be refused during an outage")
 	}
 }

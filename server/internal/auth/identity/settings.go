@@ -35,7 +35,8 @@ func normalizeSettings(in, old protocol.IdentitySettings) (out protocol.Identity
 // normalizeLDAP keeps the stored password only for the same server. Otherwise an administrator could learn it by
 // entering the address of their own server.
 func normalizeLDAP(in, old protocol.LDAPSettings) (protocol.LDAPSettings, error) {
-	if in.URL = strings.TrimSuffix(in.URL, "/"); in.Password == "" && in.URL == old.URL && in.User == old.User {
+	in.URL = strings.TrimSuffix(in.URL, "/")
+	if in.Password == "" && in.URL == old.URL && in.User == old.User {
 		in.Password = old.Password
 	}
 	switch u := parseURL(in.URL, "ldaps", "ldap"); {
@@ -114,7 +115,8 @@ func newTLSConfig(host, pin string) *tls.Config {
 		if len(state.PeerCertificates) == 0 {
 			return errors.New("the server sent no certificate")
 		}
-		leaf, options := state.PeerCertificates[0], x509.VerifyOptions{DNSName: host, Intermediates: x509.NewCertPool()}
+		leaf := state.PeerCertificates[0]
+		options := x509.VerifyOptions{DNSName: host, Intermediates: x509.NewCertPool()}
 		sum := sha256.Sum256(leaf.Raw)
 		fingerprint := hex.EncodeToString(sum[:])
 		if fingerprint == pin {

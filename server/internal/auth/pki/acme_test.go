@@ -62,7 +62,8 @@ func TestACMECertificate(t *testing.T) {
 	for _, challenge := range []string{"TLS", "HTTP"} {
 		dir := t.TempDir()
 		a := openTestAuthority(t, dir, time.Now(), "127.0.0.1")
-		discardLog, store := log.New(io.Discard, "", 0), db.NewMemoryStore()
+		discardLog := log.New(io.Discard, "", 0)
+		store := db.NewMemoryStore()
 		if err := store.AddExternalAccountKeyByID(account, secret); err != nil {
 			t.Fatal(err)
 		}

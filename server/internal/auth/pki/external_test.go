@@ -41,7 +41,8 @@ func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 		_, err := handshake(t, server, c)
 		return err == nil
 	}
-	first, second := newTestCA(t, nil), newTestCA(t, nil)
+	first := newTestCA(t, nil)
+	second := newTestCA(t, nil)
 	if browserTrusts(first, "phonghop.hailam.gov.vn") {
 		t.Fatal("certificate is trusted before it is installed")
 	}
@@ -78,13 +79,17 @@ func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 	if err := os.WriteFile(path, []byte("cut o"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if a = openTestAuthority(t, dir, today); a.InstitutionCert() != nil {
+	a = openTestAuthority(t, dir, today)
+	if a.InstitutionCert() != nil {
 		t.Error("corrupt certificate file was loaded")
 	}
 }
 
 func TestInstitutionCertForIPAddress(t *testing.T) {
-	issuer := newTestCA(t, func(c *x509.Certificate) { c.DNSNames, c.IPAddresses = nil, []net.IP{net.IPv4(127, 0, 0, 1)} })
+	issuer := newTestCA(t, func(c *x509.Certificate) {
+		c.DNSNames = nil
+		c.IPAddresses = []net.IP{net.IPv4(127, 0, 0, 1)}
+	})
 	a := openTestAuthority(t, t.TempDir(), today)
 	if err := a.InstallInstitutionCert(bundleOf(t, issuer)); err != nil {
 		t.Fatal(err)
@@ -118,7 +123,8 @@ func TestExpiresSoon(t *testing.T) {
 
 // Browsers that do not support the institution's key type get the room's own certificate.
 func TestRoomCertIsServedIfKeyTypeIsUnsupported(t *testing.T) {
-	a, issuer := openTestAuthority(t, t.TempDir(), today, "192.168.1.10"), newTestCA(t, nil)
+	a := openTestAuthority(t, t.TempDir(), today, "192.168.1.10")
+	issuer := newTestCA(t, nil)
 	public, key, err := ed25519.GenerateKey(rand.Reader)
 	if err != nil {
 		t.Fatal(err)
@@ -138,14 +144,16 @@ func TestRoomCertIsServedIfKeyTypeIsUnsupported(t *testing.T) {
 	if a.institutionCertFor(hello, today) != nil {
 		t.Error("Ed25519 certificate is served to a client that does not support it")
 	}
-	if hello.SignatureSchemes = append(hello.SignatureSchemes, tls.Ed25519); a.institutionCertFor(hello, today) == nil {
+	hello.SignatureSchemes = append(hello.SignatureSchemes, tls.Ed25519)
+	if a.institutionCertFor(hello, today) == nil {
 		t.Error("Ed25519 certificate is not served to a client that supports it")
 	}
 }
 
 // Devices that trust the room's CA can still connect after the institution's certificate expires.
 func TestRoomCertIsServedAfterInstitutionCertExpires(t *testing.T) {
-	a, issuer := openTestAuthority(t, t.TempDir(), today, "phonghop.hailam.gov.vn"), newTestCA(t, nil)
+	a := openTestAuthority(t, t.TempDir(), today, "phonghop.hailam.gov.vn")
+	issuer := newTestCA(t, nil)
 	if err := a.InstallInstitutionCert(bundleOf(t, issuer)); err != nil {
 		t.Fatal(err)
 	}

@@ -55,7 +55,8 @@ func (c *FileCertificate) statFiles() (s fileSizesAndModTimes, err error) {
 		if err != nil {
 			return fileSizesAndModTimes{}, err
 		}
-		s[i].size, s[i].modTime = info.Size(), info.ModTime()
+		s[i].size = info.Size()
+		s[i].modTime = info.ModTime()
 	}
 	return s, nil
 }

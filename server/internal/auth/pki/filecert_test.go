@@ -69,8 +69,10 @@ func newPublicCA(t *testing.T) keyPair {
 }
 
 func TestFileCertificate(t *testing.T) {
-	certFile, keyFile := filepath.Join(t.TempDir(), "c.pem"), filepath.Join(t.TempDir(), "k.pem")
-	ca, key := newPublicCA(t), newKey(t)
+	certFile := filepath.Join(t.TempDir(), "c.pem")
+	keyFile := filepath.Join(t.TempDir(), "k.pem")
+	ca := newPublicCA(t)
+	key := newKey(t)
 	writeInstitutionFiles(t, certFile, keyFile, ca, key, today)
 	c, err := LoadFileCertificate(certFile, keyFile)
 	if err != nil {
@@ -87,7 +89,8 @@ func TestFileCertificate(t *testing.T) {
 		return cs.PeerCertificates[0]
 	}
 	first := seen()
-	if f := keypin.FingerprintOf(first); f.String() != c.Fingerprint() || f.ShortCode() != c.ShortFingerprint() || c.CertificatePEM() != nil {
+	f := keypin.FingerprintOf(first)
+	if f.String() != c.Fingerprint() || f.ShortCode() != c.ShortFingerprint() || c.CertificatePEM() != nil {
 		t.Errorf("fingerprint %s, code %s; the key's is %s", c.Fingerprint(), c.ShortFingerprint(), f)
 	}
 
@@ -130,7 +133,8 @@ func TestFileCertificate(t *testing.T) {
 
 func TestFileCertificateRejectsInvalidFiles(t *testing.T) {
 	dir := t.TempDir()
-	certFile, keyFile := filepath.Join(dir, "c.pem"), filepath.Join(dir, "k.pem")
+	certFile := filepath.Join(dir, "c.pem")
+	keyFile := filepath.Join(dir, "k.pem")
 	ca := newPublicCA(t)
 	writeInstitutionFiles(t, certFile, keyFile, ca, newKey(t), today)
 	writeInstitutionFiles(t, filepath.Join(dir, "c2.pem"), filepath.Join(dir, "k2.pem"), ca, newKey(t), today)
@@ -150,7 +154,8 @@ func TestFileCertificateRejectsInvalidFiles(t *testing.T) {
 func TestFileCertificateIssuedByRoomCA(t *testing.T) {
 	dir := t.TempDir()
 	room := openTestAuthority(t, dir, today, "10.0.0.1")
-	certFile, keyFile := filepath.Join(dir, "c.pem"), filepath.Join(dir, "k.pem")
+	certFile := filepath.Join(dir, "c.pem")
+	keyFile := filepath.Join(dir, "k.pem")
 	writeInstitutionFiles(t, certFile, keyFile, room.ca, newKey(t), today)
 	c, err := LoadFileCertificate(certFile, keyFile)
 	if err != nil {

@@ -110,7 +110,8 @@ func (p *parsedFiles) addDER(der []byte, password string) error {
 		return &BundleError{Problem: WrongPassword}
 	}
 	if signer, ok := key.(crypto.Signer); err == nil && ok {
-		p.keys, p.certs = append(p.keys, signer), append(append(p.certs, cert), others...)
+		p.keys = append(p.keys, signer)
+		p.certs = append(append(p.certs, cert), others...)
 	}
 	return nil
 }

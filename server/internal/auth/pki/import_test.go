@@ -97,7 +97,8 @@ func TestParseBundleIgnoresCAKeys(t *testing.T) {
 		files = append(files, must[[]byte](t)(x509.MarshalPKCS8PrivateKey(key)))
 	}
 	for range 2 {
-		if bundle, err := ParseBundle(files, "", today); err != nil || !bundle.Chain[0].Equal(issuer.leaf) || !bundle.Key.(*ecdsa.PrivateKey).Equal(issuer.key) {
+		bundle, err := ParseBundle(files, "", today)
+		if err != nil || !bundle.Chain[0].Equal(issuer.leaf) || !bundle.Key.(*ecdsa.PrivateKey).Equal(issuer.key) {
 			t.Errorf("%+v, %v", bundle, err)
 		}
 		slices.Reverse(files)
@@ -109,7 +110,9 @@ func TestParseBundleFormats(t *testing.T) {
 	issuer := newTestCA(t, nil)
 	key := must[[]byte](t)(x509.MarshalPKCS8PrivateKey(issuer.key))
 	old := must[[]byte](t)(x509.MarshalECPrivateKey(issuer.key))
-	leaf, intermediate, root := issuer.leaf.Raw, issuer.intermediate.cert.Raw, issuer.root.cert.Raw
+	leaf := issuer.leaf.Raw
+	intermediate := issuer.intermediate.cert.Raw
+	root := issuer.root.cert.Raw
 	pfx := func(e *pkcs12.Encoder) []byte {
 		return must[[]byte](t)(e.Encode(issuer.key, issuer.leaf, []*x509.Certificate{issuer.root.cert, issuer.intermediate.cert}, "mật khẩu"))
 	}
@@ -177,7 +180,8 @@ func FuzzReadGiven(f *testing.F) {
 	f.Add([]byte("-----BEGIN CERTIFICATE-----\nMAA=\n-----END CERTIFICATE-----\n"), "")
 	f.Add([]byte{0x30, 0x80, 0x06, 0x09, 0x2a, 0x86, 0x48, 0x86, 0xf7, 0x0d, 0x01, 0x07, 0x02}, "x")
 	f.Fuzz(func(t *testing.T, data []byte, password string) {
-		if bundle, err := ParseBundle([][]byte{data, bytes.Clone(data)}, password, today); err == nil && (len(bundle.Chain) == 0 || bundle.Key == nil) {
+		bundle, err := ParseBundle([][]byte{data, bytes.Clone(data)}, password, today)
+		if err == nil && (len(bundle.Chain) == 0 || bundle.Key == nil) {
 			t.Error("neither a certificate nor an error")
 		}
 	})

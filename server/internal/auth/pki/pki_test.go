@@ -122,7 +122,8 @@ func TestTLSVersionAndProtocols(t *testing.T) {
 		t.Errorf("protocol %q over %x, %v", cs.NegotiatedProtocol, cs.Version, err)
 	}
 	old := keypin.ClientConfig(newKeyPinFor(t, room))
-	old.MinVersion, old.MaxVersion = tls.VersionTLS10, tls.VersionTLS11
+	old.MinVersion = tls.VersionTLS10
+	old.MaxVersion = tls.VersionTLS11
 	if _, err := handshake(t, room.TLSConfig(fixedClock(today)), old); err == nil {
 		t.Error("TLS 1.1 was accepted")
 	}
@@ -227,7 +228,8 @@ func TestRenewal(t *testing.T) {
 func TestCAKeySurvivesCertificateRenewal(t *testing.T) {
 	dir := t.TempDir()
 	room := openTestAuthority(t, dir, today)
-	fingerprint, old := room.Fingerprint(), room.CertificatePEM()
+	fingerprint := room.Fingerprint()
+	old := room.CertificatePEM()
 	for at := today; at.Before(today.AddDate(11, 0, 0)); at = at.AddDate(0, 5, 0) {
 		servedChain(t, room, at) // devices that pin the key accept each one
 	}
@@ -236,7 +238,8 @@ func TestCAKeySurvivesCertificateRenewal(t *testing.T) {
 	}
 	// A browser that trusts the old CA certificate can connect until that certificate expires.
 	late := today.Add(caCertLifetime - 30*day)
-	if _, err := handshake(t, openTestAuthority(t, dir, late).TLSConfig(fixedClock(late)), browserConfig(t, old, "localhost", late)); err != nil {
+	_, err := handshake(t, openTestAuthority(t, dir, late).TLSConfig(fixedClock(late)), browserConfig(t, old, "localhost", late))
+	if err != nil {
 		t.Errorf("a browser with the authority's first certificate: %v", err)
 	}
 	if openTestAuthority(t, dir, today.AddDate(11, 0, 0)).Fingerprint() != fingerprint {
@@ -265,7 +268,8 @@ func TestWrongClocks(t *testing.T) {
 		}
 		last := clocks[len(clocks)-1]
 		room := openTestAuthority(t, dir, last)
-		if _, err := handshake(t, room.TLSConfig(fixedClock(last)), browserConfig(t, room.CertificatePEM(), "localhost", last)); err != nil {
+		_, err := handshake(t, room.TLSConfig(fixedClock(last)), browserConfig(t, room.CertificatePEM(), "localhost", last))
+		if err != nil {
 			t.Errorf("%s: a browser, once the clock is right: %v", name, err)
 		}
 	}

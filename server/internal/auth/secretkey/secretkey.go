@@ -33,7 +33,8 @@ var ErrTooShort = fmt.Errorf("the secret key must have at least %d random charac
 
 // Parse derives a key from random text, ignoring spaces around it. The error is ErrTooShort.
 func Parse(text string) (Key, error) {
-	if text = strings.TrimSpace(text); len(text) < MinLength {
+	text = strings.TrimSpace(text)
+	if len(text) < MinLength {
 		return Key{}, ErrTooShort
 	}
 	return sha256.Sum256([]byte("phonghop secret key " + text)), nil

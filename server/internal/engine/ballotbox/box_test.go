@@ -125,7 +125,8 @@ func TestSecretBallots(t *testing.T) {
 	fx.close(t)
 	fx = openFixtureInDir(t, dir)
 	defer fx.close(t)
-	if duplicate := obtainSignedBallot(t, fx, testVoteName, "binh", 2); duplicate.Token != binh.Token || string(duplicate.Signature) != string(binh.Signature) {
+	duplicate := obtainSignedBallot(t, fx, testVoteName, "binh", 2)
+	if duplicate.Token != binh.Token || string(duplicate.Signature) != string(binh.Signature) {
 		t.Error("the same request was signed differently")
 	}
 	r, err := ballot.NewBlindSignatureRequest(testVoteName, voteKey(t, fx, testVoteName), make([]byte, ballot.SeedSize))
@@ -340,7 +341,8 @@ func BenchmarkIssueBallotSignature(b *testing.B) {
 	ctx := context.Background()
 	n := 0
 	for b.Loop() {
-		who, r := fmt.Sprint("voter-", n), requests[n%len(requests)]
+		who := fmt.Sprint("voter-", n)
+		r := requests[n%len(requests)]
 		n++
 		if err := fx.Claim(ctx, testVoteName, secretPoll(), 1000, who, r.BlindedToken()); err != nil {
 			b.Fatal(err)

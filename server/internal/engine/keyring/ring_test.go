@@ -46,7 +46,8 @@ func (exchange *fakeExchange) runUnlessUnavailable(f func()) error {
 }
 
 func (exchange *fakeExchange) clearAll() {
-	exchange.nodes, exchange.copies = map[string]keyring.Node{}, map[[2]string]keyring.EncryptedKeyCopy{}
+	exchange.nodes = map[string]keyring.Node{}
+	exchange.copies = map[[2]string]keyring.EncryptedKeyCopy{}
 }
 
 func (exchange *fakeExchange) changeAndNotify(f func()) error {
@@ -60,7 +61,8 @@ func (exchange *fakeExchange) changeAndNotify(f func()) error {
 func (exchange *fakeExchange) Announce(_ context.Context, self keyring.Node) (nodes []keyring.Node, copies []keyring.EncryptedKeyCopy, err error) {
 	err = exchange.runUnlessUnavailable(func() {
 		exchange.nodes[self.ID] = self
-		nodes, copies = slices.Collect(maps.Values(exchange.nodes)), slices.Collect(maps.Values(exchange.copies))
+		nodes = slices.Collect(maps.Values(exchange.nodes))
+		copies = slices.Collect(maps.Values(exchange.copies))
 	})
 	return nodes, copies, err
 }
@@ -170,7 +172,8 @@ const keySyncWaitTime = 3 * time.Second // on the synctest clock
 func TestNodesShareKeys(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		exchange := newFakeExchange()
-		first, second := startTestNode(t, exchange, t.TempDir()), startTestNode(t, exchange, t.TempDir())
+		first := startTestNode(t, exchange, t.TempDir())
+		second := startTestNode(t, exchange, t.TempDir())
 		name, k := newKey(t, first)
 		second.wantKey(t, name, k) // as soon as NewKey returns
 		exchange.setKeysInUse(name)
@@ -189,7 +192,8 @@ func TestNodesShareKeys(t *testing.T) {
 		for _, s := range []*testNode{second, third, fourth} { // all nodes lose power
 			s.stop()
 		}
-		again, newNode := startTestNode(t, exchange, third.dir), startTestNode(t, exchange, t.TempDir())
+		again := startTestNode(t, exchange, third.dir)
+		newNode := startTestNode(t, exchange, t.TempDir())
 		time.Sleep(keySyncWaitTime)
 		again.wantKey(t, name, k)
 		newNode.wantKey(t, name, k)
@@ -253,7 +257,8 @@ func TestNewKeyWaitsForPeersAfterFailover(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		exchange := newFakeExchange()
 		slow := &pausedExchange{exchange, make(chan struct{})}
-		first, second := startTestNode(t, exchange, t.TempDir()), startTestNode(t, slow, t.TempDir())
+		first := startTestNode(t, exchange, t.TempDir())
+		second := startTestNode(t, slow, t.TempDir())
 		time.Sleep(keySyncWaitTime)
 		_ = exchange.changeAndNotify(exchange.clearAll)
 		time.AfterFunc(2*time.Second, func() { close(slow.resume) })
@@ -288,7 +293,8 @@ func TestNewKeyDoesNotExpireDuringDatabaseOutage(t *testing.T) {
 func TestUnusedKeyIsDestroyedAfterTTL(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		exchange := newFakeExchange()
-		first, second := startTestNode(t, exchange, t.TempDir()), startTestNode(t, exchange, t.TempDir())
+		first := startTestNode(t, exchange, t.TempDir())
+		second := startTestNode(t, exchange, t.TempDir())
 		name, k := newKey(t, first)
 		time.Sleep(time.Minute)
 		first.wantKey(t, name, k)
@@ -332,7 +338,8 @@ func TestEncryptDecrypt(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if again, _ := k.Encrypt("ballots", []byte("content")); bytes.Equal(first, again) || len(first) != len(again) || bytes.Contains(first, []byte("content")) {
+	again, _ := k.Encrypt("ballots", []byte("content"))
+	if bytes.Equal(first, again) || len(first) != len(again) || bytes.Contains(first, []byte("content")) {
 		t.Errorf("%x and %x", first, again)
 	}
 	if got, err := k.Decrypt("ballots", first); err != nil || string(got) != "content" {

@@ -39,7 +39,8 @@ func (r *Ring) restartTimers() {
 // hasEnoughNodes reports whether there are enough live nodes to hold a new key.
 func (r *Ring) hasEnoughNodes(ctx context.Context, nodeCount int) (bool, error) {
 	if nodeCount > 1 {
-		r.sawOtherNodesRecently, r.noPeersSince = true, time.Time{}
+		r.sawOtherNodesRecently = true
+		r.noPeersSince = time.Time{}
 		return true, nil
 	}
 	if r.noPeersSince.IsZero() {
@@ -106,7 +107,8 @@ func (r *Ring) syncOnce(ctx context.Context) error {
 			return err
 		}
 	}
-	if toStore = append(toStore, more...); len(toStore) > 0 {
+	toStore = append(toStore, more...)
+	if len(toStore) > 0 {
 		return r.exchange.Put(ctx, toStore)
 	}
 	return nil

@@ -134,7 +134,8 @@ func (s *Service) evictUnusedNotebooks() {
 	}
 	remaining := evictionSampleSize
 	for id, b := range s.notebooks {
-		if remaining--; remaining < 0 {
+		remaining--
+		if remaining < 0 {
 			return
 		}
 		if b.refCount > 0 || !b.mu.TryLock() {
@@ -157,14 +158,17 @@ func (s *Service) load(ctx context.Context, book *notebook) error {
 	if err != nil {
 		return fmt.Errorf("load notes: %w", err)
 	}
-	state, seq := notes.State{}, uint64(0)
+	state := notes.State{}
+	seq := uint64(0)
 	if saved.Snapshot != nil {
 		if state, err = notes.Restore(saved.Snapshot.State); err != nil {
 			return err
 		}
 		seq = saved.Snapshot.Seq
 	}
-	book.recentEvents, book.lastReadingPositionSeq, book.obsoleteSeqs = nil, map[meeting.LayerID]uint64{}, nil
+	book.recentEvents = nil
+	book.lastReadingPositionSeq = map[meeting.LayerID]uint64{}
+	book.obsoleteSeqs = nil
 	for _, e := range saved.Entries {
 		event, err := notes.Decode(e.Body, e.At)
 		if err != nil {
@@ -181,7 +185,10 @@ func (s *Service) load(ctx context.Context, book *notebook) error {
 		book.addRecentEvent(e)
 		book.trackReadingPosition(event, e.Seq)
 	}
-	book.state, book.seq, book.eventsSinceSnapshot, book.loaded = state, seq, len(saved.Entries), true
+	book.state = state
+	book.seq = seq
+	book.eventsSinceSnapshot = len(saved.Entries)
+	book.loaded = true
 	return nil
 }
 
@@ -249,7 +256,8 @@ func (s *Service) Subscribe(ctx context.Context, sub Subscriber, position protoc
 
 func (s *Service) catchUpMessage(book *notebook, position protocol.Position) (protocol.Message, error) {
 	m := protocol.Message{Type: protocol.TypeStream, Stream: position.Stream, Epoch: s.config.Epoch.Name(), Seq: book.seq}
-	if n := book.seq - position.Seq; position.Epoch == m.Epoch && position.Seq > 0 && position.Seq <= book.seq && n <= min(uint64(len(book.recentEvents)), protocol.MaxResume) {
+	n := book.seq - position.Seq
+	if position.Epoch == m.Epoch && position.Seq > 0 && position.Seq <= book.seq && n <= min(uint64(len(book.recentEvents)), protocol.MaxResume) {
 		if missed := book.recentEvents[uint64(len(book.recentEvents))-n:]; protocol.TotalBodySize(missed) <= protocol.MaxResumeSize {
 			m.Events = slices.Clone(missed)
 			return m, nil
@@ -360,10 +368,13 @@ func (s *Service) executeOnce(ctx context.Context, book *notebook, c Command, bo
 	result.Seq, err = s.execute(ctx, book, c, bounds)
 	var refusal *meeting.Refusal
 	if errors.As(err, &refusal) {
-		result.Code, result.What, err = string(refusal.Code), refusal.What, nil
+		result.Code = string(refusal.Code)
+		result.What = refusal.What
+		err = nil
 	}
 	if err == nil && result.Seq == 0 {
-		if book.unsavedCommandResults = append(book.unsavedCommandResults, result); len(book.unsavedCommandResults) > maxUnsavedResults {
+		book.unsavedCommandResults = append(book.unsavedCommandResults, result)
+		if len(book.unsavedCommandResults) > maxUnsavedResults {
 			s.saveUnsavedCommandResults(book)
 		}
 	}
@@ -404,7 +415,8 @@ func (s *Service) execute(ctx context.Context, book *notebook, c Command, bounds
 		return 0, fmt.Errorf("save note: %w", err)
 	}
 	book.unsavedCommandResults = nil
-	book.state, book.seq = notes.Apply(book.state, *event), e.Seq
+	book.state = notes.Apply(book.state, *event)
+	book.seq = e.Seq
 	recent := book.addRecentEvent(e)
 	book.trackReadingPosition(*event, e.Seq)
 	for sub := range book.subscribers {
@@ -413,7 +425,8 @@ func (s *Service) execute(ctx context.Context, book *notebook, c Command, bounds
 			Command: recent.Command, At: recent.At, By: recent.By, Body: recent.Body,
 		})
 	}
-	if book.eventsSinceSnapshot++; book.eventsSinceSnapshot >= eventsPerSnapshot {
+	book.eventsSinceSnapshot++
+	if book.eventsSinceSnapshot >= eventsPerSnapshot {
 		s.saveSnapshot(book)
 	}
 	return e.Seq, nil

@@ -198,7 +198,9 @@ func TestCommandsAreIdempotent(t *testing.T) {
 
 func TestUnsubscribe(t *testing.T) {
 	s := newService(sqlitetest.New(t).Notes())
-	disconnected, unsubscribed, stays := &fakeSubscriber{person: "an"}, &fakeSubscriber{person: "an"}, &fakeSubscriber{person: "an"}
+	disconnected := &fakeSubscriber{person: "an"}
+	unsubscribed := &fakeSubscriber{person: "an"}
+	stays := &fakeSubscriber{person: "an"}
 	for _, r := range []*fakeSubscriber{disconnected, unsubscribed, stays} {
 		subscribe(t, s, r, protocol.Position{})
 	}
@@ -253,7 +255,8 @@ func TestNotebooksWithoutSubscribersAreEvicted(t *testing.T) {
 	}
 	subscribeAll("b")
 	loads = 0
-	if subscribeAll("a"); loads < people*3/4 {
+	subscribeAll("a")
+	if loads < people*3/4 {
 		t.Errorf("%d notebooks without subscribers were not evicted", people-loads)
 	}
 }

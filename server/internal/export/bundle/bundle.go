@@ -95,7 +95,8 @@ type Writer struct {
 
 // NewWriter starts an export. It sets the manifest's Format and Logs itself.
 func NewWriter(w io.Writer, m Manifest) *Writer {
-	m.Format, m.Logs = Format, []Log{}
+	m.Format = Format
+	m.Logs = []Log{}
 	return &Writer{hashzip.NewWriter(w, m.ExportedAt), m}
 }
 

@@ -70,7 +70,8 @@ func shorten(name string, limit int) string {
 	}
 	left := limit - utf16Length(end)
 	for at, r := range name {
-		if left -= utf16.RuneLen(r); left < 0 {
+		left -= utf16.RuneLen(r)
+		if left < 0 {
 			name = name[:at]
 			break
 		}

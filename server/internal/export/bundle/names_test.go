@@ -25,9 +25,12 @@ func TestShortenedPathsFitAndStayDistinct(t *testing.T) {
 }
 
 func TestBallotListPathIsTheSameForAShortenedFolder(t *testing.T) {
-	folder, id := "meetings/"+strings.Repeat("a", 99), "0b0f7d0e-3c57-4a43-9a57-6c1a1c0e7f11-0b0f7d0e-3c57-4a43-9a57-6c1a"
+	folder := "meetings/" + strings.Repeat("a", 99)
+	id := "0b0f7d0e-3c57-4a43-9a57-6c1a1c0e7f11-0b0f7d0e-3c57-4a43-9a57-6c1a"
 	stored := path.Dir(shortenPath(folder + "/" + eventsName))
-	if a, b := BallotListPath(folder, meeting.ItemID(id), meeting.VoteID(id)), BallotListPath(stored, meeting.ItemID(id), meeting.VoteID(id)); a != b || a != shortenPath(a) {
+	a := BallotListPath(folder, meeting.ItemID(id), meeting.VoteID(id))
+	b := BallotListPath(stored, meeting.ItemID(id), meeting.VoteID(id))
+	if a != b || a != shortenPath(a) {
 		t.Errorf("written as %s, but verified as %s", a, b)
 	}
 }

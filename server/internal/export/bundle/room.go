@@ -64,7 +64,8 @@ func IssuedFiles(entries []engine.LogEntry) (files []IssuedFile) {
 		case official.VersionIssued:
 			files = append(files, IssuedFile{refOf(body.Target), body.Version, e.At, []string{body.Hash}})
 		case official.VersionExtended:
-			if i := slices.IndexFunc(files, func(f IssuedFile) bool { return f.Ref == refOf(body.Target) && f.Version == body.Version }); i >= 0 {
+			i := slices.IndexFunc(files, func(f IssuedFile) bool { return f.Ref == refOf(body.Target) && f.Version == body.Version })
+			if i >= 0 {
 				files[i].Hashes = append(files[i].Hashes, body.File.Hash)
 			}
 		}

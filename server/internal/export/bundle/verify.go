@@ -65,7 +65,8 @@ func (v *verifier) readJSON(name string, into any) bool {
 }
 
 func (v *verifier) checkLogs() {
-	listed, partial := map[string]bool{}, 0
+	listed := map[string]bool{}
+	partial := 0
 	for _, log := range v.manifest.Logs {
 		listed[log.Folder] = true
 		entries, ok := v.readLog(log)
@@ -87,7 +88,8 @@ func (v *verifier) checkLogs() {
 func (v *verifier) readLog(log Log) (entries []engine.LogEntry, ok bool) {
 	name := log.Folder + "/" + eventsName
 	data, ok := v.Read(name)
-	head, lastSeq := "", map[string]uint64{}
+	head := ""
+	lastSeq := map[string]uint64{}
 	for text := range bytes.Lines(data) {
 		var line logLine
 		var e loggedEvent
@@ -99,7 +101,8 @@ func (v *verifier) readLog(log Log) (entries []engine.LogEntry, ok bool) {
 			v.AddProblem("%q: line %d does not continue its stream", name, len(entries)+1)
 			return nil, false
 		}
-		head, lastSeq[e.Stream] = line.Hash, e.Seq
+		head = line.Hash
+		lastSeq[e.Stream] = e.Seq
 		entries = append(entries, engine.LogEntry{Stream: e.Stream, Seq: e.Seq, At: e.At, By: e.By, For: e.For, Body: e.Body})
 	}
 	if ok && (head != log.Head || len(entries) != log.Events) {

@@ -49,7 +49,8 @@ func (w *Writer) Add(path string, write func(io.Writer) error) (File, error) {
 	if err != nil {
 		return File{}, err
 	}
-	sum, size := sha256.New(), byteCounter(0)
+	sum := sha256.New()
+	size := byteCounter(0)
 	if err := write(io.MultiWriter(entry, sum, &size)); err != nil {
 		return File{}, err
 	}
@@ -123,7 +124,8 @@ func Open(r io.ReaderAt, size int64) (*Archive, error) {
 	if err != nil {
 		return nil, err
 	}
-	a, budget := &Archive{Entries: map[string]File{}, zip: z}, size*maxExpansion
+	a := &Archive{Entries: map[string]File{}, zip: z}
+	budget := size * maxExpansion
 	for _, f := range z.File {
 		if _, seen := a.Entries[f.Name]; seen || !fs.ValidPath(strings.TrimSuffix(f.Name, "/")) || strings.ContainsAny(f.Name, `\:`) {
 			a.AddProblem("%q: the name is repeated or unsafe", f.Name)
@@ -133,7 +135,8 @@ func Open(r io.ReaderAt, size int64) (*Archive, error) {
 			continue
 		}
 		file, err := hashEntry(f, budget)
-		if budget -= file.Bytes; budget <= 0 {
+		budget -= file.Bytes
+		if budget <= 0 {
 			return nil, zip.ErrFormat
 		}
 		if err != nil {

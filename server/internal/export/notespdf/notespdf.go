@@ -184,7 +184,8 @@ func (w *writer) picture(p notesummary.Page, e notesummary.Entry, img image.Imag
 	}
 	w.graphicsBytes += encoded.Len()
 	width, height := e.Size()
-	name, scale := strconv.Itoa(w.graphicsBytes), min(millimetresPerPoint, (w.ContentWidth()-labelWidth)/width, maxPictureHeight/height)
+	name := strconv.Itoa(w.graphicsBytes)
+	scale := min(millimetresPerPoint, (w.ContentWidth()-labelWidth)/width, maxPictureHeight/height)
 	w.startEntry(p, height*scale)
 	w.RegisterImage(name, encoded.Bytes())
 	w.DrawImage(name, w.LeftMargin()+labelWidth, w.Y(), width*scale, height*scale)

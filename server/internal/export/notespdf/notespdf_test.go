@@ -31,7 +31,8 @@ func (scannedFiles) Image(context.Context, notesummary.Page) (image.Image, error
 
 func TestLongSummaryLabelsEntriesAndCountsWhatItOmits(t *testing.T) {
 	prereq.RequirePrograms(t, "pdftotext")
-	mark, d := ink.Stroke{ID: "a", Tool: ink.TextHighlight}, notesummary.Document{Title: strings.Repeat("W", 200)}
+	mark := ink.Stroke{ID: "a", Tool: ink.TextHighlight}
+	d := notesummary.Document{Title: strings.Repeat("W", 200)}
 	mark.Ink, _ = ink.Box{MaxX: 90, MaxY: 12}.Pack()
 	for n := range maxPages + 7 {
 		d.Pages = append(d.Pages, notesummary.Page{PageRef: meeting.PageRef{Version: 1, Page: n + 1}, Strokes: []ink.Stroke{mark},

@@ -17,7 +17,9 @@ func (w *writer) noteText(text string, indent float64, highlight *ink.RGB) {
 	}
 	note := ink.Stroke{Tool: ink.Note, Width: 1, Text: text}                              // this width means bodySize
 	note.Ink, _ = ink.Box{MaxX: (w.ContentWidth() - indent) / millimetresPerPoint}.Pack() // the box is within bounds
-	x, height, glyphs := w.LeftMargin()+indent, typeset.LineHeight(bodySize), notetext.Glyphs(note)
+	x := w.LeftMargin() + indent
+	height := typeset.LineHeight(bodySize)
+	glyphs := notetext.Glyphs(note)
 	for i, line := range notetext.Lines(note) {
 		line = strings.Map(encodable, strings.TrimRight(line, " "))
 		w.EnsureSpace(height)

@@ -117,7 +117,8 @@ func TestPreviewReportsEachRow(t *testing.T) { // [U9]
 	change := org.Change{Units: got.Units}
 	for _, r := range got.Rows {
 		if r.Position.Unit != "" {
-			change.Positions, change.RemovedPositions = append(change.Positions, r.Position), append(change.RemovedPositions, r.Replaces)
+			change.Positions = append(change.Positions, r.Position)
+			change.RemovedPositions = append(change.RemovedPositions, r.Replaces)
 		}
 	}
 	if _, err := org.Decide(testOffice().Roster.Org, testOffice().Scope, change); err != nil || len(got.Units) != 3 {
@@ -127,7 +128,9 @@ func TestPreviewReportsEachRow(t *testing.T) { // [U9]
 
 func TestUnitAdministratorImportsOnlyOwnUnits(t *testing.T) { // [U3] [U9]
 	o := testOffice()
-	o.Scope.Everything, o.Scope.Person, o.Contacts = false, "an", nil
+	o.Scope.Everything = false
+	o.Scope.Person = "an"
+	o.Contacts = nil
 	checkRows(t, o,
 		[]any{"+unit +person +position ..", "Vũ Thị Chi", "", "Phòng Kinh tế > Tổ 2"},
 		[]any{"name_reserved", "Lê Văn An (Chủ tịch)", "", "Phòng Kinh tế"},
@@ -163,7 +166,8 @@ func TestImportingAnExportChangesNothing(t *testing.T) { // [U8]
 
 func TestUnusableWorkbooks(t *testing.T) {
 	long := make([][]any, protocol.MaxImportRows+1)
-	long[0], long[protocol.MaxImportRows] = []any{"Họ và tên"}, []any{"An"}
+	long[0] = []any{"Họ và tên"}
+	long[protocol.MaxImportRows] = []any{"An"}
 	for want, data := range map[error][]byte{ErrUnreadable: []byte("a,b"), ErrNoHeader: workbook(t, []any{"An"}), ErrTooManyRows: workbook(t, long...)} {
 		if _, err := testOffice().previewFile(data); !errors.Is(err, want) {
 			t.Errorf("got %v, want %v", err, want)
@@ -180,9 +184,11 @@ func TestTotalTextIsLimited(t *testing.T) {
 }
 
 func BenchmarkExportAndPreview(b *testing.B) {
-	o, change := Office{Scope: org.Scope{Everything: true}, Roster: roster.State{People: map[roster.PersonID]roster.Person{}}}, org.Change{}
+	o := Office{Scope: org.Scope{Everything: true}, Roster: roster.State{People: map[roster.PersonID]roster.Person{}}}
+	change := org.Change{}
 	for i := range roster.MaxPeople {
-		id, unit := roster.PersonID(fmt.Sprintf("%036d", i)), org.UnitID(fmt.Sprintf("%036d", i/25))
+		id := roster.PersonID(fmt.Sprintf("%036d", i))
+		unit := org.UnitID(fmt.Sprintf("%036d", i/25))
 		o.Roster.People[id] = roster.Person{ID: id, Kind: roster.KindPerson, Name: "Nguyễn Văn " + strconv.Itoa(i), Position: "Chuyên viên", Unit: "Phòng Kinh tế"}
 		change.Units = append(change.Units, org.Unit{ID: unit, Name: "Phòng " + strconv.Itoa(i/25)})
 		change.Positions = append(change.Positions, org.Position{Person: id, Unit: unit, Title: "Chuyên viên", Period: org.Period{From: "2025-07-01"}})

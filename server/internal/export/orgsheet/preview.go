@@ -39,7 +39,8 @@ type planner struct {
 // details and the last days of positions. It removes nothing. An invalid row gets an error and is otherwise ignored.
 func (o Office) Preview(sheet Sheet) protocol.ImportPreview {
 	p := newPlanner(o)
-	p.uses1904, p.preview.Rows = sheet.Uses1904, make([]protocol.ImportRow, len(sheet.Rows))
+	p.uses1904 = sheet.Uses1904
+	p.preview.Rows = make([]protocol.ImportRow, len(sheet.Rows))
 	for i, row := range sheet.Rows {
 		planned, problem := p.planRow(row.Cells)
 		if problem != "" {
@@ -47,7 +48,9 @@ func (o Office) Preview(sheet Sheet) protocol.ImportPreview {
 		}
 		planned.Number = row.Number
 		if !planned.NewPerson {
-			planned.Person.Name, planned.Person.Position, planned.Person.Unit = shorten(row.Cells[nameColumn]), shorten(row.Cells[titleColumn]), shorten(row.Cells[unitColumn])
+			planned.Person.Name = shorten(row.Cells[nameColumn])
+			planned.Person.Position = shorten(row.Cells[titleColumn])
+			planned.Person.Unit = shorten(row.Cells[unitColumn])
 		}
 		p.preview.Rows[i] = planned
 	}
@@ -75,7 +78,8 @@ func newPlanner(o Office) *planner {
 	}
 	for id, person := range o.Roster.People {
 		if person.Kind == roster.KindPerson {
-			p.positions[id], p.lastOrder = slices.Clone(structure.PositionsOf(id)), max(p.lastOrder, person.Order)
+			p.positions[id] = slices.Clone(structure.PositionsOf(id))
+			p.lastOrder = max(p.lastOrder, person.Order)
 		}
 	}
 	return p
@@ -99,11 +103,13 @@ func (p *planner) planRow(cells [columnCount]string) (row protocol.ImportRow, pr
 		p.unitsByName[org.UnitKey(u.Name)] = append(p.unitsByName[org.UnitKey(u.Name)], u)
 		p.depthByUnit[u.ID] = p.depthByUnit[u.Parent] + 1
 	}
-	p.preview.Units, row.NewUnit = append(p.preview.Units, newUnits...), len(newUnits) > 0
+	p.preview.Units = append(p.preview.Units, newUnits...)
+	row.NewUnit = len(newUnits) > 0
 	who := row.Person
 	if who.ID != "" {
 		p.matcher.Add(who, org.Post{Title: cells[titleColumn], Unit: unit})
-		p.peopleByCode[cells[idColumn]], p.hasCode[who.ID] = who, p.hasCode[who.ID] || cells[idColumn] != ""
+		p.peopleByCode[cells[idColumn]] = who
+		p.hasCode[who.ID] = p.hasCode[who.ID] || cells[idColumn] != ""
 	}
 	if row.NewPerson {
 		p.lastOrder = max(p.lastOrder, who.Order)
@@ -136,7 +142,8 @@ func (p *planner) resolveUnit(path string) (unit org.Unit, added []org.Unit, pro
 			return unit, nil, "too_many"
 		default:
 			unit = org.Unit{ID: org.UnitID(uuid.NewString()), Parent: unit.ID, Name: name}
-			added, depth = append(added, unit), depth+1
+			added = append(added, unit)
+			depth = depth + 1
 		}
 	}
 	if !inScope {
@@ -156,7 +163,8 @@ func (p *planner) splitPath(path string) (names []string) {
 		for n > 1 && !p.isOneName(parts[:n]) {
 			n--
 		}
-		names, parts = append(names, strings.Join(parts[:n], pathSeparator)), parts[n:]
+		names = append(names, strings.Join(parts[:n], pathSeparator))
+		parts = parts[n:]
 	}
 	return names
 }
@@ -191,7 +199,8 @@ func (p *planner) planPerson(cells [columnCount]string, unit org.Unit) (row prot
 	if err != nil {
 		return row, "contact"
 	}
-	if row.Person, problem = p.findPerson(written, cells[idColumn], unit); problem != "" {
+	row.Person, problem = p.findPerson(written, cells[idColumn], unit)
+	if problem != "" {
 		return row, problem
 	}
 	_, onRoster := p.Roster.People[row.Person.ID]
@@ -200,7 +209,9 @@ func (p *planner) planPerson(cells [columnCount]string, unit org.Unit) (row prot
 	case row.Person.ID == "" && p.personCount >= roster.MaxPeople:
 		return row, "too_many"
 	case row.Person.ID == "":
-		row.Person, row.NewPerson, row.Contact = written, true, contact
+		row.Person = written
+		row.NewPerson = true
+		row.Contact = contact
 	case onRoster && p.Scope.Everything && merged != old:
 		row.Contact = merged
 	}
@@ -276,7 +287,9 @@ func (p *planner) planSuccessions() {
 		}
 		for _, x := range p.Roster.Org.PositionsOn(row.Person.ID, p.Scope.Today) {
 			if x.Unit == row.Position.Unit && !p.isListed[x] {
-				p.preview.Rows[i].Succeeds, p.preview.Rows[i].Position.From, p.isListed[x] = x, p.Scope.Today, true
+				p.preview.Rows[i].Succeeds = x
+				p.preview.Rows[i].Position.From = p.Scope.Today
+				p.isListed[x] = true
 				break
 			}
 		}
@@ -286,7 +299,8 @@ func (p *planner) planSuccessions() {
 // planPosition returns the position to add, which is zero if the person already holds it, and the one that it replaces.
 func (p *planner) planPosition(want org.Position, onRoster bool) (add, replaced org.Position, problem rowError) {
 	structure := p.Roster.Org
-	held, path := p.positions[want.Person], structure.PathText(want.Unit)
+	held := p.positions[want.Person]
+	path := structure.PathText(want.Unit)
 	for _, x := range held {
 		sameUnit := x.Unit == want.Unit || want.Unit == "" || path != "" && structure.PathText(x.Unit) == path // it may be dissolved
 		samePeriod := x.Period == want.Period || want.Period == org.Period{} && x.Contains(p.Scope.Today)
@@ -299,7 +313,8 @@ func (p *planner) planPosition(want org.Position, onRoster bool) (add, replaced 
 		switch {
 		case !x.ConflictsWith(want):
 		case x.From == want.From && want.Until != "" && slices.Contains(p.Roster.Org.PositionsOf(want.Person), x):
-			replaced, p.isListed[x] = x, true
+			replaced = x
+			p.isListed[x] = true
 		default:
 			return add, replaced, "overlap"
 		}

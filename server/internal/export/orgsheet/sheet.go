@@ -206,7 +206,8 @@ func readSheet(f *excelize.File, sheet string) (out []Row, err error) {
 		row := Row{Number: number}
 		for column, i := range indexByColumn {
 			if i < len(cells) {
-				row.Cells[column], textBytes = strings.Join(strings.Fields(cells[i]), " "), textBytes+len(cells[i])
+				row.Cells[column] = strings.Join(strings.Fields(cells[i]), " ")
+				textBytes = textBytes + len(cells[i])
 			}
 		}
 		if textBytes > maxTextBytes {

@@ -34,7 +34,8 @@ func TestWorkerReadsWorkbooks(t *testing.T) {
 	if err := errors.Join(office.Export(&file), excelize.NewFile().Write(&empty)); err != nil {
 		t.Fatal(err)
 	}
-	if sheet, err := orgsheet.ReadInWorker(t.Context(), p, file.Bytes()); err != nil || len(sheet.Rows) != 1 || sheet.Rows[0].Cells[0] != "Lê Văn An" {
+	sheet, err := orgsheet.ReadInWorker(t.Context(), p, file.Bytes())
+	if err != nil || len(sheet.Rows) != 1 || sheet.Rows[0].Cells[0] != "Lê Văn An" {
 		t.Errorf("%+v, %v", sheet, err)
 	}
 	for want, data := range map[error][]byte{orgsheet.ErrNoHeader: empty.Bytes(), orgsheet.ErrUnreadable: []byte("a,b")} {

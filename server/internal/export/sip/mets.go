@@ -60,7 +60,10 @@ func structMap(label string, divisions ...*node) *node {
 
 func (w *Writer) rootMETS(description hashzip.File, schemas []hashzip.File, representation hashzip.File) []byte {
 	const use = "Representations/rep1"
-	folder, descriptionID, schemasID, representationID := w.id+"/", newID(), newID(), newID()
+	folder := w.id + "/"
+	descriptionID := newID()
+	schemasID := newID()
+	representationID := newID()
 	schemaGroup := element("fileGrp", "ID", schemasID, "USE", "Schemas")
 	for _, f := range schemas {
 		schemaGroup.add(w.fileElement(f, folder))
@@ -74,7 +77,9 @@ func (w *Writer) rootMETS(description hashzip.File, schemas []hashzip.File, repr
 }
 
 func (w *Writer) representationMETS() []byte {
-	folder, groupID, mets := w.id+"/"+representationPath, newID(), w.newMETS("rep1")
+	folder := w.id + "/" + representationPath
+	groupID := newID()
+	mets := w.newMETS("rep1")
 	group := element("fileGrp", "ID", groupID, "USE", "Data")
 	var descriptionIDs []string
 	for _, d := range w.documents {

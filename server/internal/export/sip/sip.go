@@ -73,10 +73,13 @@ func newID() string { return "uuid-" + strings.ToUpper(uuid.NewString()) }
 
 // Add stores the bytes that write produces as the next document, and reports whether they declare themselves as PDF/A.
 func (w *Writer) Add(d Document, write func(io.Writer) error) (isPDFA bool, err error) {
-	id, folder := strings.TrimPrefix(newID(), "uuid-"), w.id+"/"+representationPath
+	id := strings.TrimPrefix(newID(), "uuid-")
+	folder := w.id + "/" + representationPath
 	// ISO 19005 prescribes this prefix. The namespace alone is no sign: TCPDF describes it in every file.
-	stored, pdfa := storedDocument{Document: d}, &textFinder{text: []byte("pdfaid:part")}
-	if stored.data, err = w.zip.Add(folder+"data/"+id+".pdf", func(out io.Writer) error { return write(io.MultiWriter(out, pdfa)) }); err != nil {
+	stored := storedDocument{Document: d}
+	pdfa := &textFinder{text: []byte("pdfaid:part")}
+	stored.data, err = w.zip.Add(folder+"data/"+id+".pdf", func(out io.Writer) error { return write(io.MultiWriter(out, pdfa)) })
+	if err != nil {
 		return false, err
 	}
 	fields := w.documentFields(d, id, map[bool]string{true: "PDF/A", false: "PDF"}[pdfa.found])
@@ -97,7 +100,8 @@ func (w *Writer) Close() (err error) {
 	description := add(descriptionPath, fields.xml())
 	schemas := []hashzip.File{add("schemas/EAD.xsd", fields.schema()), add("schemas/EAD_DOC.xsd", w.documentFields(Document{}, "", "").schema())}
 	representation := add(representationPath+metsName, w.representationMETS())
-	if add(metsName, w.rootMETS(description, schemas, representation)); err != nil {
+	add(metsName, w.rootMETS(description, schemas, representation))
+	if err != nil {
 		return err
 	}
 	return w.zip.Close()
@@ -141,10 +145,15 @@ func (w *Writer) documentFields(d Document, id, format string) fieldList {
 }
 
 func (w *Writer) dossierFields() fieldList {
-	d, pages, mode, confidence := w.dossier, 0, modeOpen, ""
+	d := w.dossier
+	pages := 0
+	mode := modeOpen
+	confidence := ""
 	for _, doc := range w.documents {
-		pages, mode = pages+doc.Pages, max(mode, doc.mode())
-		if confidence = cmp.Or(confidence, doc.confidence()); confidence != doc.confidence() {
+		pages = pages + doc.Pages
+		mode = max(mode, doc.mode())
+		confidence = cmp.Or(confidence, doc.confidence())
+		if confidence != doc.confidence() {
 			confidence = mixed
 		}
 	}

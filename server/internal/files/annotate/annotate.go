@@ -140,7 +140,8 @@ func newAnnotationWriter(ctx *model.Context, isIncremental bool) *annotationWrit
 
 // addAnnotations appends annotations to a page or a blank page.
 func (w *annotationWriter) addAnnotations(on *sheet, strokes []Stroke) error {
-	dicts, refs := map[string]types.Dict{}, map[string]types.IndirectRef{}
+	dicts := map[string]types.Dict{}
+	refs := map[string]types.IndirectRef{}
 	for _, s := range strokes {
 		a, err := w.buildAnnotation(s, on.view, on.ref)
 		if err != nil {
@@ -153,13 +154,19 @@ func (w *annotationWriter) addAnnotations(on *sheet, strokes []Stroke) error {
 		if err != nil {
 			return err
 		}
-		on.annots, dicts[s.ID], refs[s.ID] = append(on.annots, *at), a, *at
+		on.annots = append(on.annots, *at)
+		dicts[s.ID] = a
+		refs[s.ID] = *at
 	}
 	for _, s := range strokes {
 		// A reply is not shown on the page, so the note joins a group. A group has the text of its primary annotation
 		// (ISO 32000-1, 12.5.6.2), so a highlight takes only one note.
-		if note, highlight := dicts[s.ID], dicts[s.AttachedTo]; note != nil && highlight != nil && highlight["Contents"] == nil {
-			note["IRT"], note["RT"], highlight["Contents"] = refs[s.AttachedTo], types.Name("Group"), note["Contents"]
+		note := dicts[s.ID]
+		highlight := dicts[s.AttachedTo]
+		if note != nil && highlight != nil && highlight["Contents"] == nil {
+			highlight["Contents"] = note["Contents"]
+			note["IRT"] = refs[s.AttachedTo]
+			note["RT"] = types.Name("Group")
 		}
 	}
 	on.dict["Annots"] = on.annots
@@ -202,28 +209,37 @@ func (w *annotationWriter) setSubtype(d types.Dict, s Stroke, points []ink.Point
 	border := types.Dict{"W": pdfNumber(s.Thickness()), "S": types.Name("S")}
 	switch s.Tool {
 	case ink.TextHighlight:
-		d["Subtype"], d["QuadPoints"] = types.Name("Highlight"), quadPoints(points, view)
+		d["Subtype"] = types.Name("Highlight")
+		d["QuadPoints"] = quadPoints(points, view)
 	case ink.Line, ink.Arrow:
-		d["Subtype"], d["L"], d["BS"] = types.Name("Line"), view.applyAll(points...), border
+		d["Subtype"] = types.Name("Line")
+		d["L"] = view.applyAll(points...)
+		d["BS"] = border
 		if s.Tool == ink.Arrow {
 			d["LE"] = types.Array{types.Name("None"), types.Name("OpenArrow")}
 		}
 	case ink.Rect:
-		d["Subtype"], d["BS"] = types.Name("Square"), border
+		d["Subtype"] = types.Name("Square")
+		d["BS"] = border
 	case ink.Ellipse:
-		d["Subtype"], d["BS"] = types.Name("Circle"), border
+		d["Subtype"] = types.Name("Circle")
+		d["BS"] = border
 	case ink.Note:
-		if d["C"] = colourArray(ink.NoteBackground); s.IsIcon {
-			d["Subtype"], d["Name"] = types.Name("Text"), types.Name("Comment")
+		d["C"] = colourArray(ink.NoteBackground)
+		if s.IsIcon {
+			d["Subtype"] = types.Name("Text")
+			d["Name"] = types.Name("Comment")
 			return
 		}
-		d["Subtype"], d["BS"] = types.Name("FreeText"), types.Dict{"W": types.Integer(0)}
+		d["Subtype"] = types.Name("FreeText")
+		d["BS"] = types.Dict{"W": types.Integer(0)}
 		d["DA"] = types.StringLiteral(fmt.Sprintf("/Helv %s Tf %s rg", formatNumber(s.Thickness()), formatRGB(notetext.TextColour(s.Stroke))))
 	default:
 		d["Subtype"], d["BS"] = types.Name("Ink"), border
 		d["InkList"] = types.Array{view.applyAll(ink.SmoothPolyline(points, 0.1)...)}
 		if s.Tool == ink.Highlighter { // for programs that draw it again from its points
-			d["IT"], d["BM"] = types.Name("InkHighlight"), types.Name("Multiply")
+			d["IT"] = types.Name("InkHighlight")
+			d["BM"] = types.Name("Multiply")
 		}
 	}
 }

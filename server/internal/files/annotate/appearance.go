@@ -146,8 +146,11 @@ func (w *annotationWriter) newFormXObject(content []byte, box types.Array, resou
 	if err != nil {
 		return nil, err
 	}
-	sd.Dict["Type"], sd.Dict["Subtype"], sd.Dict["FormType"] = types.Name("XObject"), types.Name("Form"), types.Integer(1)
-	sd.Dict["BBox"], sd.Dict["Resources"] = box, resources
+	sd.Dict["Type"] = types.Name("XObject")
+	sd.Dict["Subtype"] = types.Name("Form")
+	sd.Dict["FormType"] = types.Integer(1)
+	sd.Dict["BBox"] = box
+	sd.Dict["Resources"] = resources
 	if group {
 		sd.Dict["Group"] = types.Dict{"S": types.Name("Transparency")}
 	}

@@ -36,7 +36,8 @@ func (f *File) AddAppearances(out io.Writer) (written bool, err error) {
 	for _, a := range f.annotations {
 		if f.dict(a.dict["AP"])["N"] == nil || a.dict[GeneratedKey] != nil {
 			d := f.draw(f.upright(a))
-			drawings, notes = append(drawings, d), append(notes, Stroke{Stroke: d.words})
+			drawings = append(drawings, d)
+			notes = append(notes, Stroke{Stroke: d.words})
 		}
 	}
 	if len(drawings) == 0 {
@@ -68,19 +69,22 @@ func (w *annotationWriter) replaceAnnotation(d *drawing) error {
 		}
 		resources["Font"] = types.Dict{"F": *font}
 	}
-	page, rect := d.page, d.page.view.toPDFRect(d.bounds)
+	page := d.page
+	rect := d.page.view.toPDFRect(d.bounds)
 	form, err := w.newFormXObject(fmt.Appendf(nil, "/S gs %s cm\n%s", page.view.formatMatrix(), &d.content), rect, resources, false)
 	if err != nil {
 		return err
 	}
 	dict := maps.Clone(d.dict)
-	dict["Rect"], dict["AP"] = rect, types.Dict{"N": *form}
+	dict["Rect"] = rect
+	dict["AP"] = types.Dict{"N": *form}
 	delete(dict, GeneratedKey)
 	ref, err := w.ctx.IndRefForNewObject(dict)
 	if err != nil {
 		return err
 	}
-	page.annots[d.index], page.dict["Annots"] = *ref, page.annots
+	page.dict["Annots"] = page.annots
+	page.annots[d.index] = *ref
 	w.changedPages = append(w.changedPages, page.ref.ObjectNumber.Value())
 	return nil
 }
@@ -102,10 +106,13 @@ func (f *File) draw(a *annotation) *drawing {
 		b := a.box
 		d.printf("%s rg %sf", formatRGB(*cmp.Or(a.colour, &black)), pathOperators([]vec{{b.MinX, b.MaxY}, {(b.MinX + b.MaxX) / 2, b.MinY}, {b.MaxX, b.MaxY}}))
 	case "Square", "Circle":
-		line.points, line.closed = shapeOutline(a), true
+		line.points = shapeOutline(a)
+		line.closed = true
 		d.drawLine(line)
 	case "Ink", "Line", "PolyLine", "Polygon":
-		d.multiplies, line.closed, line.endings = a.subtype == "Ink" && f.isHighlighter(a), a.subtype == "Polygon", f.lineEndings(a)
+		d.multiplies = a.subtype == "Ink" && f.isHighlighter(a)
+		line.closed = a.subtype == "Polygon"
+		line.endings = f.lineEndings(a)
 		for _, line.points = range a.paths {
 			d.drawLine(line)
 		}
@@ -141,7 +148,8 @@ func shapeOutline(a *annotation) []vec {
 
 func (d *drawing) drawTextMarkup() {
 	for _, corners := range d.paths {
-		if d.multiplies = d.subtype == "Highlight"; d.multiplies {
+		d.multiplies = d.subtype == "Highlight"
+		if d.multiplies {
 			d.printf("%s rg %sf\n", formatRGB(*cmp.Or(d.colour, &yellow)), pathOperators(corners))
 			d.bounds = d.bounds.Union(boundsOf(corners))
 		} else {
@@ -178,7 +186,8 @@ func (d *drawing) drawFreeText(size float64, colour ink.RGB) {
 	// Our font is wider than most. If smaller text does not help, the box grows, so that no word is cut off.
 	var height float64
 	for _, scale := range []float64{1, 0.9, 0.8} {
-		if height = d.layOut(d.text, b, size*scale); height <= b.MaxY-b.MinY+size/2 || scale == 0.8 {
+		height = d.layOut(d.text, b, size*scale)
+		if height <= b.MaxY-b.MinY+size/2 || scale == 0.8 {
 			size *= scale
 			break
 		}
@@ -199,7 +208,8 @@ var wordStartPattern = regexp.MustCompile(`([a-z])([A-Z])`)
 // drawStamp draws the name of a standard stamp, such as "NotApproved", in a frame.
 func (d *drawing) drawStamp(name string) {
 	name = strings.ToUpper(wordStartPattern.ReplaceAllString(cmp.Or(cleanText(name), "Draft"), "$1 $2"))
-	b, colour := d.box, *cmp.Or(d.colour, &red)
+	b := d.box
+	colour := *cmp.Or(d.colour, &red)
 	const widthOfCapital = 0.68 // in em
 	width := widthOfCapital * float64(len([]rune(name)))
 	size := max(1, min((b.MaxY-b.MinY)/2, 0.85*(b.MaxX-b.MinX)/width))

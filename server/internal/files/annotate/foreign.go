@@ -95,7 +95,8 @@ func Open(src io.ReadSeeker) (f *File, err error) {
 }
 
 func (f *File) readAnnotations() {
-	f.annotations, f.pointsLeft = nil, maxPoints
+	f.annotations = nil
+	f.pointsLeft = maxPoints
 	for _, page := range f.pages {
 		for index := range page.annots {
 			if a := f.readAnnotation(page, index); a != nil && len(f.annotations) < maxAnnotations {
@@ -131,17 +132,23 @@ func (f *File) readAnnotation(page *filePage, index int) *annotation {
 	if !slices.Contains(markupSubtypes, a.subtype) || len(corners) != 2 || int(f.number(d["F"], 0))&(hidden|noView) != 0 {
 		return nil
 	}
-	a.box, a.author, a.text = boundsOf(corners), document.CleanTitle(f.text(d["T"])), f.text(d["Contents"])
+	a.box = boundsOf(corners)
+	a.author = document.CleanTitle(f.text(d["T"]))
+	a.text = f.text(d["Contents"])
 	if a.text == "" {
 		a.text = cleanText(html.UnescapeString(tagPattern.ReplaceAllString(strings.ReplaceAll(f.text(d["RC"]), "</p>", "\n"), "")))
 	}
-	a.colour, a.fill, a.opacity = f.colour(d["C"]), f.colour(d["IC"]), min(max(f.number(d["CA"], 1), 0), 1)
-	if a.width = 1; d["BS"] != nil {
+	a.colour = f.colour(d["C"])
+	a.fill = f.colour(d["IC"])
+	a.opacity = min(max(f.number(d["CA"], 1), 0), 1)
+	a.width = 1
+	if d["BS"] != nil {
 		a.width = f.number(f.dict(d["BS"])["W"], 1)
 	} else if border := f.array(d["Border"]); len(border) > 2 {
 		a.width = f.number(border[2], 1)
 	}
-	a.width, a.paths = min(max(a.width, 0), maxLineWidth), f.readPaths(a)
+	a.width = min(max(a.width, 0), maxLineWidth)
+	a.paths = f.readPaths(a)
 	return a
 }
 
@@ -226,7 +233,8 @@ func (f *File) ownStroke(a *annotation) (s Stroke, ok bool) {
 		return s, false
 	}
 	clean, err := s.Normalize()
-	clean.Author, clean.At = s.Author, s.At
+	clean.Author = s.Author
+	clean.At = s.At
 	return Stroke{Stroke: clean, AuthorName: a.author, Subject: f.text(a.dict["Subj"])}, err == nil
 }
 
@@ -281,7 +289,8 @@ func (f *File) number(o types.Object, fallback float64) float64 {
 
 func (f *File) numbers(o types.Object) (out []float64) {
 	for _, n := range f.array(o) {
-		if f.pointsLeft--; f.pointsLeft < 0 {
+		f.pointsLeft--
+		if f.pointsLeft < 0 {
 			break
 		}
 		out = append(out, f.number(n, 0))

@@ -15,7 +15,8 @@ import (
 
 // withAnnotation returns a one-page file whose only annotation has the given entries.
 func withAnnotation(entries string) []byte {
-	out, xref := []byte("%PDF-1.7\n"), ""
+	out := []byte("%PDF-1.7\n")
+	xref := ""
 	for i, object := range []string{"<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[3 0 R]/Count 1>>",
 		"<</Type/Page/Parent 2 0 R/MediaBox[0 0 400 400]/Annots[4 0 R]>>", "<<" + entries + ">>"} {
 		xref += fmt.Sprintf("%010d 00000 n \n", len(out))

@@ -57,7 +57,8 @@ func (w *annotationWriter) writeIncremental(src io.ReadSeeker, out io.Writer) er
 		return fmt.Errorf("copy the file: %w", err)
 	}
 	writeCtx := w.ctx.Write
-	writeCtx.Increment, writeCtx.Offset = true, size+int64(n)
+	writeCtx.Increment = true
+	writeCtx.Offset = size + int64(n)
 	w.ctx.WriteObjectStream = false
 	w.ctx.WriteXRefStream = w.ctx.Read.UsingXRefStreams // mixing xref tables and streams confuses viewers
 	for _, objectNumber := range w.changedPages {

@@ -57,11 +57,13 @@ func (l linePath) lineEndingOperators(endingName string, at, from vec) (drawn st
 	if long == 0 {
 		return "", at
 	}
-	out, size := vec{(at.x - from.x) / long, (at.y - from.y) / long}, l.arrowSize()
+	out := vec{(at.x - from.x) / long, (at.y - from.y) / long}
+	size := l.arrowSize()
 	arms := func(tip, towards vec) []vec {
 		return []vec{tip.addScaled(size, towards.rotated(30)), tip, tip.addScaled(size, towards.rotated(-30))}
 	}
-	inwards, half := out.rotated(180), size/2
+	inwards := out.rotated(180)
+	half := size / 2
 	switch endingName {
 	case "OpenArrow":
 		return pathOperators(arms(at, inwards)) + "S ", at

@@ -123,7 +123,8 @@ func (f *File) placeOn(original *File) (places []place, pages []CopyPage) {
 			min(math.Abs(page.width-want.width), math.Abs(page.width-want.width*(1+ink.MarginRatio))) > tolerance {
 			return nil, nil
 		}
-		places, pages = append(places, place{want, 0}), append(pages, CopyPage{page.number, sharesUserSpace})
+		places = append(places, place{want, 0})
+		pages = append(pages, CopyPage{page.number, sharesUserSpace})
 	}
 	return places, pages
 }
@@ -191,7 +192,8 @@ func (im *importer) add(s ink.Stroke, at place) string {
 	case err != nil || len(im.out.Strokes) == protocol.MaxImportedStrokes:
 		im.out.Skipped++
 	case !im.seen[s.ID]:
-		im.seen[s.ID], im.out.Strokes = true, append(im.out.Strokes, s)
+		im.seen[s.ID] = true
+		im.out.Strokes = append(im.out.Strokes, s)
 	}
 	return s.ID
 }
@@ -290,7 +292,8 @@ func (p place) bounds() ink.Box {
 
 // addNotes adds the text of an annotation: a typed note in its place, and a comment in the margin beside its place.
 func (im *importer) addNotes(a *annotation, at place, highlightID string) {
-	note, y := ink.Stroke{Tool: ink.Note, AttachedTo: highlightID}, a.box.MinY+at.top()
+	note := ink.Stroke{Tool: ink.Note, AttachedTo: highlightID}
+	y := a.box.MinY + at.top()
 	fit := func() (ink.Stroke, error) { return im.fitInMargin(note, at, y) }
 	if a.subtype == "FreeText" {
 		size, colour := im.textStyle(a)
@@ -337,7 +340,8 @@ func nearestFreeTop(used []ink.Box, sheet ink.Box, y, height float64) (top float
 		last := min(b.MinY-noteGap, sheet.MaxY) - height
 		// A place below is preferred, so that a reply follows its comment.
 		if t := min(max(y, first), last); first <= last && (!ok || t-y < 2*(y-top)) {
-			top, ok = t, true
+			top = t
+			ok = true
 		}
 		first = max(first, b.MaxY+noteGap)
 	}
@@ -347,7 +351,9 @@ func nearestFreeTop(used []ink.Box, sheet ink.Box, y, height float64) (top float
 // splitNoteText splits a text into parts within the limits of a note, at a space if it has one.
 func splitNoteText(text string) (parts []string) {
 	for runes := []rune(text); len(runes) > 0; {
-		end, lines, lastSpace := 0, 1, 0
+		end := 0
+		lines := 1
+		lastSpace := 0
 		for ; end < min(len(runes), ink.MaxText) && lines < ink.MaxNoteLines; end++ {
 			if runes[end] == '\n' {
 				lines++

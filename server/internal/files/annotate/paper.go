@@ -44,15 +44,18 @@ func (w *annotationWriter) annotatePage(number int, strokes []Stroke) error {
 	w.changedPages = append(w.changedPages, ref.ObjectNumber.Value())
 	_, width, height := PageMatrix(inherited)
 	paper := ink.Paper{Width: width, Height: height, BlankPages: BlankPagesAfter(number, width, height, strokes)}
-	bySheet, usesMargin := make([][]Stroke, paper.BlankPages+1), map[int]bool{}
+	bySheet := make([][]Stroke, paper.BlankPages+1)
+	usesMargin := map[int]bool{}
 	for _, s := range strokes {
 		b := s.Bounds().Grow(-0.1) // packing may round a note's edge over that of its sheet
 		for n := paper.SheetAt(b.MinY); n <= paper.SheetAt(b.MaxY) && s.Tool != ink.BlankPage; n++ {
-			bySheet[n], usesMargin[n] = append(bySheet[n], s), usesMargin[n] || b.MaxX > width+2 && !s.StaysOnPage
+			bySheet[n] = append(bySheet[n], s)
+			usesMargin[n] = usesMargin[n] || b.MaxX > width+2 && !s.StaysOnPage
 		}
 	}
 	for n, all := range bySheet {
-		if paper.HasMargin = usesMargin[n]; n > 0 {
+		paper.HasMargin = usesMargin[n]
+		if n > 0 {
 			on, err = w.insertBlankPage(on, paper.Sheet(n))
 		} else if paper.HasMargin {
 			err = w.widen(on, paper)
@@ -69,7 +72,8 @@ func (w *annotationWriter) annotatePage(number int, strokes []Stroke) error {
 
 // widen adds the margin to a page. Content that lay outside the page stays invisible.
 func (w *annotationWriter) widen(page *sheet, paper ink.Paper) error {
-	visible, whole := page.view.transformBox(ink.Box{MaxX: paper.Width, MaxY: paper.Height}), paper.Sheet(0)
+	visible := page.view.transformBox(ink.Box{MaxX: paper.Width, MaxY: paper.Height})
+	whole := paper.Sheet(0)
 	// The clip is set outside any q, so that a surplus Q in the document cannot remove it.
 	clip, err := pdffont.AddStream(w.ctx, []byte(formatRectangle(visible)+" W n\n"), nil)
 	if err != nil {
@@ -84,7 +88,8 @@ func (w *annotationWriter) widen(page *sheet, paper ink.Paper) error {
 		streams = types.Array{page.dict["Contents"]}
 	}
 	page.dict["Contents"] = append(types.Array{*clip}, streams...)
-	page.dict["MediaBox"], page.dict["CropBox"] = page.view.toPDFRect(whole), page.view.toPDFRect(whole)
+	page.dict["MediaBox"] = page.view.toPDFRect(whole)
+	page.dict["CropBox"] = page.view.toPDFRect(whole)
 	for _, key := range []string{"BleedBox", "TrimBox", "ArtBox", "Thumb"} {
 		delete(page.dict, key)
 	}
@@ -171,7 +176,8 @@ func (w *annotationWriter) countNewPage(node types.Dict) error {
 		if err != nil || count == nil {
 			break
 		}
-		node["Count"], w.changedPages = *count+1, append(w.changedPages, parent.ObjectNumber.Value())
+		node["Count"] = *count + 1
+		w.changedPages = append(w.changedPages, parent.ObjectNumber.Value())
 	}
 	return errPageTree
 }

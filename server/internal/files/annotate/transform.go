@@ -18,14 +18,24 @@ type pageTransform struct{ a, b, c, d, e, f float64 }
 
 // visibleBox returns the part of the media box that lies within the crop box.
 func visibleBox(p *model.InheritedPageAttrs) (x0, y0, x1, y1 float64) {
-	x0, y0, x1, y1 = 0.0, 0.0, 612.0, 792.0 // US Letter, the viewers' default
+	x0 = 0.0
+	y0 = 0.0
+	x1 = 612.0
+	y1 = 792.0 // US Letter, the viewers' default
 	if m := p.MediaBox; m != nil {
 		x0, y0, x1, y1 = normalizeRect(m)
 	}
 	if c := p.CropBox; c != nil {
 		cx0, cy0, cx1, cy1 := normalizeRect(c)
-		if cx0, cy0, cx1, cy1 = max(cx0, x0), max(cy0, y0), min(cx1, x1), min(cy1, y1); cx0 < cx1 && cy0 < cy1 {
-			x0, y0, x1, y1 = cx0, cy0, cx1, cy1
+		cx0 = max(cx0, x0)
+		cy0 = max(cy0, y0)
+		cx1 = min(cx1, x1)
+		cy1 = min(cy1, y1)
+		if cx0 < cx1 && cy0 < cy1 {
+			x0 = cx0
+			y0 = cy0
+			x1 = cx1
+			y1 = cy1
 		}
 	}
 	return x0, y0, x1, y1
@@ -50,7 +60,8 @@ func newPageTransform(p *model.InheritedPageAttrs) pageTransform {
 func PageMatrix(p *model.InheritedPageAttrs) (matrix [6]float64, width, height float64) {
 	v := newPageTransform(p)
 	x0, y0, x1, y1 := visibleBox(p)
-	if width, height = x1-x0, y1-y0; v.a == 0 {
+	width, height = x1-x0, y1-y0
+	if v.a == 0 {
 		width, height = height, width
 	}
 	return [6]float64{v.a, v.b, v.c, v.d, v.e, v.f}, width, height
@@ -101,8 +112,10 @@ func (v pageTransform) applyAll(points ...ink.Point) types.Array {
 func quadPoints(points []ink.Point, v pageTransform) types.Array {
 	var out types.Array
 	for i := 0; i+1 < len(points); i += 2 {
-		x0, x1 := min(points[i].X, points[i+1].X), max(points[i].X, points[i+1].X)
-		y0, y1 := min(points[i].Y, points[i+1].Y), max(points[i].Y, points[i+1].Y)
+		x0 := min(points[i].X, points[i+1].X)
+		x1 := max(points[i].X, points[i+1].X)
+		y0 := min(points[i].Y, points[i+1].Y)
+		y1 := max(points[i].Y, points[i+1].Y)
 		out = append(out, v.applyAll(ink.Point{X: x0, Y: y0}, ink.Point{X: x1, Y: y0}, ink.Point{X: x0, Y: y1}, ink.Point{X: x1, Y: y1})...)
 	}
 	return out

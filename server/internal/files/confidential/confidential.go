@@ -75,7 +75,8 @@ func (s *Service) Check(r Request) (rules meeting.Handling, err error) {
 	}
 	var own engine.ConfidentialFile
 	for _, f := range uses {
-		if rules = rules.Merge(f.Handling); f.Meeting == r.Meeting && f.Item == r.Item && f.Hash == r.Hash {
+		rules = rules.Merge(f.Handling)
+		if f.Meeting == r.Meeting && f.Item == r.Item && f.Hash == r.Hash {
 			own = f
 		}
 	}

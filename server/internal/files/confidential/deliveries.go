@@ -94,7 +94,8 @@ func (l *deliveryLog) update(ctx context.Context, h holder, at place, change fun
 		return err
 	}
 	key := sha256.Sum256(fmt.Appendf(nil, "%q %q", at, h))
-	if err := l.kv.Put(ctx, kvstore.File{Name: fmt.Sprintf("%s%x", deliveryKeyPrefix, key[:16]), By: d.Person, At: d.At, Data: data}); err != nil {
+	err = l.kv.Put(ctx, kvstore.File{Name: fmt.Sprintf("%s%x", deliveryKeyPrefix, key[:16]), By: d.Person, At: d.At, Data: data})
+	if err != nil {
 		return fmt.Errorf("record the delivery of a confidential document: %w", err)
 	}
 	l.remember(d)
@@ -108,7 +109,8 @@ func (s *Service) RecordDelivery(ctx context.Context, r Request, to roster.Perso
 		if d.At.IsZero() {
 			d = delivery{at, protocol.Delivery{Person: string(to.ID), Name: to.Name, Device: device, At: s.now().UTC().Truncate(time.Second)}}
 		}
-		d.Deleted, d.Downloaded = time.Time{}, d.Downloaded || r.Form == FormCopy
+		d.Deleted = time.Time{}
+		d.Downloaded = d.Downloaded || r.Form == FormCopy
 		return d
 	})
 }
@@ -131,7 +133,8 @@ func (s *Service) RecalledFiles(person, deviceID string) (hashes []string) {
 
 // ConfirmRecall records that a device has deleted files. It ignores files that RecalledFiles does not list.
 func (s *Service) ConfirmRecall(ctx context.Context, person, deviceID string, hashes []string) error {
-	h, now := holder{person, deviceID}, s.now().UTC().Truncate(time.Second)
+	h := holder{person, deviceID}
+	now := s.now().UTC().Truncate(time.Second)
 	for _, pending := range s.pendingRecalls(h) {
 		if !slices.Contains(hashes, pending.Hash) {
 			continue
@@ -156,7 +159,8 @@ func (s *Service) Deliveries(meetingID string, item meeting.ItemID, hashes ...st
 			if ok && all.At.IsZero() {
 				all = d.Delivery
 			}
-			if all.Downloaded = all.Downloaded || d.Downloaded; ok && d.Deleted.IsZero() {
+			all.Downloaded = all.Downloaded || d.Downloaded
+			if ok && d.Deleted.IsZero() {
 				all.Deleted = time.Time{}
 			}
 		}
@@ -207,7 +211,8 @@ func (s *Service) Register(ctx context.Context, person string) (protocol.SecretR
 		by, _ := state.Person(f.Secret.By)
 		entry := protocol.SecretRegisterEntry{Number: numberAt(i, f), At: f.Secret.At, By: cmp.Or(by.Name, string(f.Secret.By)), Pages: f.Secret.Pages, Recalled: f.Recalled}
 		if state.MaySeeItem(meeting.PersonID(person), f.Item) {
-			entry.Meeting, entry.Title = state.Title, f.Secret.Title
+			entry.Meeting = state.Title
+			entry.Title = f.Secret.Title
 			for _, d := range s.Deliveries(f.Meeting, f.Item, f.Hash) {
 				if !slices.Contains(entry.Recipients, d.Name) {
 					entry.Recipients = append(entry.Recipients, d.Name)

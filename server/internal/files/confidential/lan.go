@@ -53,7 +53,8 @@ func OpenLAN(ctx context.Context, kv kvstore.Store, check NetworkCheck, now func
 		check = CheckHostNetwork
 	}
 	l := &LAN{kv: kv, check: check, now: now, log: log}
-	if l.status.Store(&declaration); declaration.Declared {
+	l.status.Store(&declaration)
+	if declaration.Declared {
 		l.Refresh(ctx)
 	}
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
@@ -109,7 +110,8 @@ func (l *LAN) Declare(ctx context.Context, declared bool, by string) (protocol.I
 func (l *LAN) checkAndPublish(ctx context.Context, status protocol.IndependentLAN) protocol.IndependentLAN {
 	before := status.Problems
 	// A cancelled check would find nothing, and so pass.
-	status.Problems, status.Checked = l.check(context.WithoutCancel(ctx)), l.now().UTC().Truncate(time.Second)
+	status.Problems = l.check(context.WithoutCancel(ctx))
+	status.Checked = l.now().UTC().Truncate(time.Second)
 	if status.Declared && len(status.Problems) > 0 && !slices.Equal(before, status.Problems) {
 		l.log.Warn("the network is not an independent LAN, so state secrets are refused", "problems", status.Problems)
 	}

@@ -117,7 +117,8 @@ func (c *imageCache) get(key string) (Image, bool) {
 	if ok {
 		c.lru.MoveToFront(element)
 		e := element.Value.(*cacheEntry)
-		if touch = now.Sub(e.lastUsed) > modTimeRefreshInterval; touch {
+		touch = now.Sub(e.lastUsed) > modTimeRefreshInterval
+		if touch {
 			e.lastUsed = now
 		}
 	}

@@ -31,7 +31,9 @@ func CleanTitle(s string) string {
 
 // CleanNames applies CleanTitle to the names that the signature's certificates supplied.
 func (s *Signature) CleanNames() {
-	s.SignerName, s.SignerUnit, s.Issuer = CleanTitle(s.SignerName), CleanTitle(s.SignerUnit), CleanTitle(s.Issuer)
+	s.SignerName = CleanTitle(s.SignerName)
+	s.SignerUnit = CleanTitle(s.SignerUnit)
+	s.Issuer = CleanTitle(s.Issuer)
 	for i := range s.Timestamps {
 		s.Timestamps[i].Authority = CleanTitle(s.Timestamps[i].Authority)
 	}

@@ -28,7 +28,8 @@ const (
 func LimitComments(all []Comment) []Comment {
 	runes := 0
 	for i, c := range all {
-		if runes += utf8.RuneCountInString(c.Author + c.Text); i == MaxComments || runes > MaxCommentRunes {
+		runes += utf8.RuneCountInString(c.Author + c.Text)
+		if i == MaxComments || runes > MaxCommentRunes {
 			return all[:i]
 		}
 	}

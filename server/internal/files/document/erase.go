@@ -125,7 +125,8 @@ func (s *Service) DeleteIfUnused(ctx context.Context, hash string) (deleted bool
 		return false, nil
 	}
 	done := make(chan struct{})
-	s.fileDeletionDoneByHash[hash], s.unusedHashesBeingDeleted[hash] = done, true
+	s.fileDeletionDoneByHash[hash] = done
+	s.unusedHashesBeingDeleted[hash] = true
 	s.mu.Unlock()
 	defer func() {
 		s.mu.Lock()

@@ -100,8 +100,12 @@ func (s *Service) extractText(ctx context.Context, hash string, page int, size S
 		}
 	} else if err != nil {
 		return foundText{}, err
-	} else if text = classifyPage(text, size); text.Scan == ScanPending && previous.Scan > ScanPending {
-		text.Lines, text.Scan = previous.Lines, previous.Scan // a new renderer is no reason to recognise it again
+	} else {
+		text = classifyPage(text, size)
+		if text.Scan == ScanPending && previous.Scan > ScanPending {
+			text.Lines = previous.Lines
+			text.Scan = previous.Scan // a new renderer is no reason to recognise it again
+		}
 	}
 	text.RendererVersion = RendererVersion
 	return foundText{text, sync.OnceValue(func() error {

@@ -34,7 +34,8 @@ func (f *fakeRenderer) recordCallAndWait(ctx context.Context, call string) error
 	f.countByCall[call]++
 	f.runningCalls++
 	f.maxRunning = max(f.maxRunning, f.runningCalls)
-	gate, err := f.unblockCalls, f.errByCall[call]
+	gate := f.unblockCalls
+	err := f.errByCall[call]
 	f.mu.Unlock()
 	defer func() {
 		f.mu.Lock()
@@ -119,7 +120,8 @@ func newService(t testing.TB, change func(*Config)) fixture {
 	if err != nil {
 		t.Fatal(err)
 	}
-	fake, store := newFakeRenderer(), NewTestStore(t)
+	fake := newFakeRenderer()
+	store := NewTestStore(t)
 	config := Config{Store: store, Blobs: blobs, Renderer: fake, CacheDir: t.TempDir(), PrerenderPages: -1}
 	if change != nil {
 		change(&config)

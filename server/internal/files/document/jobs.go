@@ -95,7 +95,8 @@ func (q *jobQueue) joinOrEnqueue(key string, background bool, run func(context.C
 func (q *jobQueue) removeWaiter(j *job) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if j.waiterCount--; j.waiterCount == 0 && !j.isRunning {
+	j.waiterCount--
+	if j.waiterCount == 0 && !j.isRunning {
 		q.remove(j)
 		delete(q.jobsByKey, j.key)
 	}
@@ -168,7 +169,8 @@ func (q *jobQueue) finish(j *job, value any, err error) {
 			err = ErrClosed
 		}
 	}
-	j.result, j.err = value, err
+	j.result = value
+	j.err = err
 	close(j.done)
 }
 

@@ -29,7 +29,8 @@ func (s *Service) convertUpload(ctx context.Context, name string, file blob.Hash
 		}
 		// Record the original file before the conversion job ends. A concurrent upload of identical content then either
 		// waits for this job or finds the record, and does not convert the file again.
-		if err := s.config.Store.PutOriginal(ctx, record.Hash, OriginalFile{Hash: file.Hash, Name: CleanName(name), SizeBytes: file.SizeBytes}); err != nil {
+		err = s.config.Store.PutOriginal(ctx, record.Hash, OriginalFile{Hash: file.Hash, Name: CleanName(name), SizeBytes: file.SizeBytes})
+		if err != nil {
 			return Record{}, fmt.Errorf("cannot save original file record: %w", err)
 		}
 		if err := s.deleteOriginalIfUnused(ctx, replaced); err != nil {

@@ -99,7 +99,8 @@ func TestUploadReportsTextLostInConversion(t *testing.T) {
 	s := newService(t, func(c *Config) { c.Converter = converter })
 	for range 2 { // the second upload gets the stored warnings
 		d, err := s.Upload(t.Context(), "tcvn3.doc", strings.NewReader("office 3 pages"))
-		got, first := d.Info.ConversionWarnings, textcheck.Difference{Place: textcheck.Slide, Ref: "2", Start: "41", Words: "41"}
+		got := d.Info.ConversionWarnings
+		first := textcheck.Difference{Place: textcheck.Slide, Ref: "2", Start: "41", Words: "41"}
 		if err != nil || !got.LegacyTextConverted || got.MissingTextCount != 6 || len(got.MissingText) != MaxMissingText || got.MissingText[0] != first {
 			t.Errorf("warnings = %+v, error = %v", got, err)
 		}
@@ -120,8 +121,12 @@ func (s slowPutOriginalStore) PutOriginal(ctx context.Context, hash string, o Or
 
 func TestUploadWhileOriginalIsBeingRecordedIsNotConvertedAgain(t *testing.T) {
 	t.Parallel()
-	converter, saving := &fakeConverter{dir: t.TempDir()}, make(chan struct{}, 2)
-	s := newService(t, func(c *Config) { c.Converter, c.Store = converter, slowPutOriginalStore{c.Store, saving} })
+	converter := &fakeConverter{dir: t.TempDir()}
+	saving := make(chan struct{}, 2)
+	s := newService(t, func(c *Config) {
+		c.Converter = converter
+		c.Store = slowPutOriginalStore{c.Store, saving}
+	})
 	upload := func() {
 		if _, err := s.Upload(t.Context(), "a.docx", strings.NewReader("office 3 pages")); err != nil {
 			t.Error(err)

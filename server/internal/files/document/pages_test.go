@@ -52,7 +52,9 @@ func TestPageETagsAndContentTypes(t *testing.T) {
 		}
 		return d
 	}
-	a, again, b := render(1), render(1), render(2)
+	a := render(1)
+	again := render(1)
+	b := render(2)
 	if a.ETag != again.ETag || a.ETag == b.ETag || !strings.HasPrefix(a.ETag, `"`) {
 		t.Errorf("etags %s %s %s", a.ETag, again.ETag, b.ETag)
 	}
@@ -211,7 +213,8 @@ func TestJobWithoutWaitersIsDropped(t *testing.T) {
 			return done
 		}
 		ctx, cancel := context.WithCancel(t.Context())
-		first, second := submit(ctx, "first"), submit(t.Context(), "first")
+		first := submit(ctx, "first")
+		second := submit(t.Context(), "first")
 		queued := submit(ctx, "queued")
 		cancel()
 		if err := <-first; !errors.Is(err, context.Canceled) {

@@ -129,7 +129,8 @@ func TestPdfiumRefusesNonPDF(t *testing.T) {
 // BenchmarkUploadToFirstImage measures the time from the first byte of a new 300-page file to its first page image at
 // 800 px.
 func BenchmarkUploadToFirstImage(b *testing.B) {
-	s, file := newPdfiumService(b), textPDF(b, 300)
+	s := newPdfiumService(b)
+	file := textPDF(b, 300)
 	if _, err := s.Upload(b.Context(), "warm.pdf", bytes.NewReader(textPDF(b, 1))); err != nil {
 		b.Fatal(err)
 	}
@@ -161,11 +162,13 @@ func BenchmarkUploadToFirstImage(b *testing.B) {
 
 // BenchmarkPrefetch measures background rendering at 800 px and text extraction for a 300-page file.
 func BenchmarkPrefetch(b *testing.B) {
-	s, file := newPdfiumService(b), textPDF(b, 300)
+	s := newPdfiumService(b)
+	file := textPDF(b, 300)
 	i := 0
 	for b.Loop() {
 		i++
-		if _, err := s.Upload(b.Context(), "report.pdf", bytes.NewReader(append(bytes.Clone(file), fmt.Sprintf("%%%d\n", i)...))); err != nil {
+		_, err := s.Upload(b.Context(), "report.pdf", bytes.NewReader(append(bytes.Clone(file), fmt.Sprintf("%%%d\n", i)...)))
+		if err != nil {
 			b.Fatal(err)
 		}
 		if err := s.WaitIdle(b.Context()); err != nil {
@@ -238,7 +241,8 @@ func TestScannedPagesAreMatchedByAppearance(t *testing.T) {
 	if m, err = s.ReanchorMap(t.Context(), hashes[0], hashes[0]); err != nil || fmt.Sprint(m.Pages) != "[1 2 3 4 5]" {
 		t.Errorf("map to the same document: pages = %v, %v", m.Pages, err)
 	}
-	if _, err = s.ReanchorMap(t.Context(), hashes[0], strings.Repeat("0", 64)); !errors.Is(err, &document.Refusal{Code: document.CodeNotFound}) {
+	_, err = s.ReanchorMap(t.Context(), hashes[0], strings.Repeat("0", 64))
+	if !errors.Is(err, &document.Refusal{Code: document.CodeNotFound}) {
 		t.Errorf("map to an unknown document: %v", err)
 	}
 }

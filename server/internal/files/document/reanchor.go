@@ -90,7 +90,8 @@ func linesForPageMatching(t Text) []reanchor.Line {
 		}
 		b := l.Box()
 		if t.Scan == ScanRecognized && len(l.Words) > 0 && b.W > b.H { // the box of a skewed line overlaps its neighbours
-			b.Y, b.H = b.Y+(b.H-l.Words[0].Box.H)/2, l.Words[0].Box.H
+			b.Y = b.Y + (b.H-l.Words[0].Box.H)/2
+			b.H = l.Words[0].Box.H
 		}
 		out = append(out, reanchor.Line{Text: strings.Join(words, " "), Box: ink.Box{MinX: float64(b.X), MinY: float64(b.Y), MaxX: float64(b.X + b.W), MaxY: float64(b.Y + b.H)}})
 	}

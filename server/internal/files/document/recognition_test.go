@@ -39,7 +39,8 @@ func (r *fakeRecognizer) Recognize(ctx context.Context, _ Size, render func(int)
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
-	if r.images = append(r.images, string(img.Data)); string(img.Data) == "bad1" {
+	r.images = append(r.images, string(img.Data))
+	if string(img.Data) == "bad1" {
 		return nil, errors.New("crashed")
 	}
 	if string(img.Data) == "handwriting1" {
@@ -55,9 +56,11 @@ func newScanService(t *testing.T, from *fixture) (fixture, *fakeRecognizer) {
 	t.Helper()
 	recognizer := &fakeRecognizer{}
 	return newService(t, func(c *Config) {
-		c.Renderer, c.Recognizer = scanRenderer{newFakeRenderer()}, recognizer
+		c.Renderer = scanRenderer{newFakeRenderer()}
+		c.Recognizer = recognizer
 		if from != nil {
-			c.Store, c.Blobs = from.store, from.config.Blobs
+			c.Store = from.store
+			c.Blobs = from.config.Blobs
 		}
 	}), recognizer
 }
@@ -78,7 +81,8 @@ func (f fixture) recognizeFor(t *testing.T, minutes time.Duration, urgent ...str
 
 func (f fixture) assertProgress(t *testing.T, hash, want string) {
 	t.Helper()
-	if got, err := f.RecognitionProgress(t.Context(), hash); err != nil || fmt.Sprintf("{%v %v %v}", got.PendingPages, got.RecognizedCount, got.IsRunning) != want {
+	got, err := f.RecognitionProgress(t.Context(), hash)
+	if err != nil || fmt.Sprintf("{%v %v %v}", got.PendingPages, got.RecognizedCount, got.IsRunning) != want {
 		t.Errorf("progress = %v, %v, want %s", got, err, want)
 	}
 }
@@ -86,7 +90,9 @@ func (f fixture) assertProgress(t *testing.T, hash, want string) {
 func TestRecognitionTakesUrgentDocumentsFirstAndResumes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, first := newScanService(t, nil)
-		old, current, newest := f.uploadScan(t, "1 pages old"), f.uploadScan(t, "3 pages current"), f.uploadScan(t, "1 pages new")
+		old := f.uploadScan(t, "1 pages old")
+		current := f.uploadScan(t, "3 pages current")
+		newest := f.uploadScan(t, "1 pages new")
 		f.recognizeFor(t, 2, hashOf("typed"), current)
 		f.assertProgress(t, current, "{[3] 2 true}")
 
@@ -125,7 +131,8 @@ func TestIllegiblePageSaysSoAndKeepsItsPrintedWords(t *testing.T) { // [H22a]
 		f.assertProgress(t, hash, "{[] 1 false}")
 		progress, _ := f.RecognitionProgress(t.Context(), hash)
 		text, err := f.Text(t.Context(), hash, 1)
-		if page := text.PageText(1); err != nil || !page.Unreadable || !page.Recognized || len(page.Lines) != 1 || fmt.Sprint(progress.UnreadablePages) != "[1]" {
+		page := text.PageText(1)
+		if err != nil || !page.Unreadable || !page.Recognized || len(page.Lines) != 1 || fmt.Sprint(progress.UnreadablePages) != "[1]" {
 			t.Errorf("got %+v, %+v, %v", page, progress, err)
 		}
 	})
@@ -147,7 +154,8 @@ type staleIndexStore struct {
 }
 
 func (s *staleIndexStore) ScannedPages(context.Context, string) (Scans, error) {
-	if s.listings++; s.listings > 100 {
+	s.listings++
+	if s.listings > 100 {
 		return Scans{}, nil // ends a busy loop
 	}
 	return Scans{PendingPages: []int{1}}, nil
@@ -158,7 +166,9 @@ func TestPageThatStaysListedAsPendingIsSkipped(t *testing.T) {
 		store := &staleIndexStore{}
 		f := newService(t, func(c *Config) {
 			store.Store = c.Store
-			c.Store, c.Renderer, c.Recognizer = store, scanRenderer{newFakeRenderer()}, &fakeRecognizer{}
+			c.Store = store
+			c.Renderer = scanRenderer{newFakeRenderer()}
+			c.Recognizer = &fakeRecognizer{}
 		})
 		f.uploadScan(t, "1 pages stale")
 		f.recognizeFor(t, 60)
@@ -172,15 +182,20 @@ func TestStoredScansAreRecognizedOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, _ := newScanService(t, nil)
 		hash := f.uploadScan(t, "2 pages stored")
-		garbage, recognized := textOf(100, "Di6u 1"), textOf(100, "Điều 2")
-		garbage.RendererVersion, recognized.RendererVersion, recognized.Scan = RendererVersion-1, RendererVersion-1, ScanRecognized
-		if err := errors.Join(f.store.PutText(t.Context(), hash, 1, garbage), f.store.PutText(t.Context(), hash, 2, recognized)); err != nil {
+		garbage := textOf(100, "Di6u 1")
+		recognized := textOf(100, "Điều 2")
+		garbage.RendererVersion = RendererVersion - 1
+		recognized.RendererVersion = RendererVersion - 1
+		recognized.Scan = ScanRecognized
+		err := errors.Join(f.store.PutText(t.Context(), hash, 1, garbage), f.store.PutText(t.Context(), hash, 2, recognized))
+		if err != nil {
 			t.Fatal(err)
 		}
 		upgraded, recognizer := newScanService(t, &f)
 		upgraded.recognizeFor(t, 10)
 		upgraded.assertProgress(t, hash, "{[] 2 false}")
-		if got, err := upgraded.Text(t.Context(), hash, 2); err != nil || got.String() != "Điều 2\n" || fmt.Sprint(recognizer.images) != "[stored1]" {
+		got, err := upgraded.Text(t.Context(), hash, 2)
+		if err != nil || got.String() != "Điều 2\n" || fmt.Sprint(recognizer.images) != "[stored1]" {
 			t.Errorf("page 2 = %q, %v; recognised %v", got.String(), err, recognizer.images)
 		}
 	})
@@ -189,7 +204,8 @@ func TestStoredScansAreRecognizedOnce(t *testing.T) {
 func TestReanchorMapIsProvisionalUntilScansAreRecognized(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, _ := newScanService(t, nil)
-		first, rescanned := f.uploadScan(t, "1 pages first"), f.uploadScan(t, "1 pages again")
+		first := f.uploadScan(t, "1 pages first")
+		rescanned := f.uploadScan(t, "1 pages again")
 		if m, err := f.ReanchorMap(t.Context(), first, rescanned); err != nil || !m.Provisional || m.MapPage(1) != 0 {
 			t.Errorf("before recognition: %+v, %v", m, err)
 		}
@@ -203,7 +219,8 @@ func TestReanchorMapIsProvisionalUntilScansAreRecognized(t *testing.T) {
 func TestOutlineAndChangesAreProvisionalUntilScansAreRecognized(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, _ := newScanService(t, nil)
-		first, second := f.uploadScan(t, "1 pages first"), f.uploadScan(t, "2 pages second")
+		first := f.uploadScan(t, "1 pages first")
+		second := f.uploadScan(t, "2 pages second")
 		for want, isProvisional := range []bool{true, false} {
 			if o := f.Outline(t.Context(), Record{Hash: first}); o.IsProvisional != isProvisional || len(o.Entries) != want {
 				t.Errorf("outline: %+v, want %d entries", o, want)

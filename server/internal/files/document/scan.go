@@ -39,14 +39,17 @@ const (
 
 // classifyPage decides whether the text that a Renderer extracted is usable. It sets Scan, and removes garbage.
 func classifyPage(t Text, size Size) Text {
-	content, words := t.Content, t.WordTexts()
-	t.Content, t.Lines = PageContent{}, withUnicodeLinesUnmarked(t.Lines)
+	content := t.Content
+	words := t.WordTexts()
+	t.Content = PageContent{}
+	t.Lines = withUnicodeLinesUnmarked(t.Lines)
 	switch {
 	case len(words) == 0 && !t.Truncated, isMostlyLegacyEncoded(t.Lines):
 		t.Scan = ScanPending
 	case content.ImageCoverage < minScanImageCoverage:
 	case isGarbage(words, content.HasInvisibleText):
-		t.Lines, t.Scan = nil, ScanPending
+		t.Lines = nil
+		t.Scan = ScanPending
 	case content.HasInvisibleText:
 		t.Scan = ScanRecognized // by the scanner's own program
 	case len(words) <= maxStampWords && !isSlide(t.Lines, size):
@@ -148,7 +151,8 @@ func withRecognizedLines(t Text, recognized []Line) Text {
 	own := slices.DeleteFunc(slices.Clone(t.Lines), func(l Line) bool { return l.LegacyEncoded })
 	own = own[:min(len(own), maxStampWords)]
 	recognized = slices.DeleteFunc(recognized, func(l Line) bool {
-		box, covered := l.Box(), float32(0)
+		box := l.Box()
+		covered := float32(0)
 		for _, o := range own {
 			// A diagonal watermark has a box that covers many lines.
 			if other := o.Box(); min(other.W, other.H) < 3*min(box.W, box.H) {
@@ -157,7 +161,8 @@ func withRecognizedLines(t Text, recognized []Line) Text {
 		}
 		return covered > maxOverlap*box.W*box.H
 	})
-	if t.Scan = NotScanned; len(recognized) == 0 {
+	t.Scan = NotScanned
+	if len(recognized) == 0 {
 		return t
 	}
 	// Stamps above the text come first, and the others last, so that they interrupt no sentence.
@@ -169,7 +174,8 @@ func withRecognizedLines(t Text, recognized []Line) Text {
 			after = append(after, l)
 		}
 	}
-	t.Lines, t.Scan = slices.Concat(before, recognized, after), ScanRecognized
+	t.Lines = slices.Concat(before, recognized, after)
+	t.Scan = ScanRecognized
 	return t
 }
 

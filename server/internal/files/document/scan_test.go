@@ -25,8 +25,11 @@ func TestClassifyPage(t *testing.T) {
 		english    = "The budget of the city shall be approved by the council in 2027. "
 		stamp      = "Người ký: Cổng Thông tin điện tử Email: vanthu@example.gov.vn Thời gian ký: 10.02.2022 "
 	)
-	typed, picture, textLayer := PageContent{ImageCoverage: 0.1}, PageContent{ImageCoverage: 1}, PageContent{ImageCoverage: 1, HasInvisibleText: true}
-	portrait, landscape := Size{W: 595, H: 842}, Size{W: 720, H: 405}
+	typed := PageContent{ImageCoverage: 0.1}
+	picture := PageContent{ImageCoverage: 1}
+	textLayer := PageContent{ImageCoverage: 1, HasInvisibleText: true}
+	portrait := Size{W: 595, H: 842}
+	landscape := Size{W: 720, H: 405}
 	for name, c := range map[string]struct {
 		text    string
 		content PageContent
@@ -73,7 +76,8 @@ func TestRecognizedLinesAreMergedWithThePagesOwn(t *testing.T) {
 	}
 	legacy := textOf(100, "QuyÕt ®Þnh")
 	legacy.Lines[0].LegacyEncoded = true
-	if legacy = classifyPage(legacy, Size{W: 595, H: 842}); legacy.Scan != ScanPending {
+	legacy = classifyPage(legacy, Size{W: 595, H: 842})
+	if legacy.Scan != ScanPending {
 		t.Error("a page in a legacy encoding is not recognised")
 	}
 	if got := withRecognizedLines(legacy, textOf(100, "Quyết định").Lines); got.String() != "Quyết định\n" {

@@ -111,7 +111,9 @@ func New(config Config) (*Service, error) {
 	}
 	s := &Service{config: config, tempDir: tempDir, imageCache: cache, jobs: newJobQueue(config.Workers), conversionQueue: newJobQueue(1), cachedRecordsByHash: map[string]Record{},
 		uploadCountByHash: map[string]int{}, fileDeletionDoneByHash: map[string]chan struct{}{}, damagedHashes: map[string]struct{}{}}
-	s.erasedHashes, s.usedHashes, s.unusedHashesBeingDeleted = map[string]bool{}, map[string]bool{}, map[string]bool{}
+	s.erasedHashes = map[string]bool{}
+	s.usedHashes = map[string]bool{}
+	s.unusedHashesBeingDeleted = map[string]bool{}
 	s.recognitions.taskAdded = make(chan struct{}, 1)
 	s.pageMaps = newDerivedCache[reanchor.Map](s, maxCachedPageMaps)
 	s.outlines = newDerivedCache[Outline](s, maxCachedOutlines)
@@ -211,7 +213,8 @@ func (s *Service) inspectAndSave(ctx context.Context, file blob.HashAndSize, war
 	if info.PageCount() > s.config.MaxPages {
 		return Record{}, Refuse(CodeTooManyPages, "%d pages; at most %d are allowed", info.PageCount(), s.config.MaxPages)
 	}
-	info.ConversionWarnings, info.SignatureVersion = warnings, signatureVersion
+	info.ConversionWarnings = warnings
+	info.SignatureVersion = signatureVersion
 	record := Record{Hash: file.Hash, SizeBytes: file.SizeBytes, Info: info}
 	if err := s.config.Store.PutDocument(ctx, record); err != nil {
 		return Record{}, fmt.Errorf("cannot save document: %w", err)
@@ -238,7 +241,8 @@ func (s *Service) beginUpload(hash string) {
 // the file.
 func (s *Service) endUpload(ctx context.Context, hash string, refused bool) error {
 	s.mu.Lock()
-	if s.uploadCountByHash[hash]--; s.uploadCountByHash[hash] > 0 {
+	s.uploadCountByHash[hash]--
+	if s.uploadCountByHash[hash] > 0 {
 		s.mu.Unlock()
 		return nil
 	}

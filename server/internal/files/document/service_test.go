@@ -80,7 +80,10 @@ func TestUploadRefusals(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			s := newService(t, func(c *Config) { c.MaxUploadBytes, c.MaxPages = 100, 10 })
+			s := newService(t, func(c *Config) {
+				c.MaxUploadBytes = 100
+				c.MaxPages = 10
+			})
 			_, err := s.Upload(t.Context(), "a.pdf", c.content)
 			if c.err != nil {
 				if !errors.Is(err, c.err) {
@@ -201,7 +204,10 @@ func TestTextExtractionResumesAfterRestart(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	restarted := newService(t, func(c *Config) { c.Store, c.Blobs = store, s.blobs })
+	restarted := newService(t, func(c *Config) {
+		c.Store = store
+		c.Blobs = s.blobs
+	})
 	if err := restarted.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -229,7 +235,10 @@ func TestOutdatedTextIsExtractedAgain(t *testing.T) {
 		}
 	}
 	makeOutdated(2, 3)
-	restarted := newService(t, func(c *Config) { c.Store, c.Blobs = store, s.blobs })
+	restarted := newService(t, func(c *Config) {
+		c.Store = store
+		c.Blobs = s.blobs
+	})
 	restarted.fake.errByCall["text 3"] = Refuse(CodeBroken, "")
 	if err := restarted.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)

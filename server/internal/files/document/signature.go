@@ -69,12 +69,14 @@ func (s *Signature) CheckTrust(set *trust.Set) {
 		if t.Invalid || !set.TrustsToken(t.Token) {
 			continue
 		}
-		s.Certified, s.Result = t, set.CheckCertified(s.Certificates, t.Time)
+		s.Certified = t
+		s.Result = set.CheckCertified(s.Certificates, t.Time)
 		if !t.OfDocument || !s.IsExpired() && (s.RevokedAt.IsZero() || s.RevokedAt.After(t.Time)) {
 			return
 		}
 	}
-	s.Certified, s.Result = Timestamp{}, set.Check(s.Certificates, s.SignedAt)
+	s.Certified = Timestamp{}
+	s.Result = set.Check(s.Certificates, s.SignedAt)
 }
 
 // SignatureState is the outcome of verifying a signature.
@@ -135,7 +137,8 @@ func (s *Service) Signatures(ctx context.Context, hash string) ([]Signature, err
 // CheckTrust runs Signature.CheckTrust with the room's certificates. If they cannot be read, it logs the error and trusts
 // no signer, so that documents stay readable.
 func (s *Service) CheckTrust(ctx context.Context, signature *Signature) {
-	signature.Result, signature.Certified = trust.Result{}, Timestamp{}
+	signature.Result = trust.Result{}
+	signature.Certified = Timestamp{}
 	if s.config.Trust == nil {
 		return
 	}
@@ -159,7 +162,8 @@ func (s *Service) withCurrentSignatures(ctx context.Context, record Record) Reco
 		info, err = s.config.Renderer.Inspect(ctx, path)
 	}
 	if err == nil {
-		record.Info.Signatures, record.Info.SignatureVersion = info.Signatures, signatureVersion
+		record.Info.Signatures = info.Signatures
+		record.Info.SignatureVersion = signatureVersion
 		err = s.replaceRecord(ctx, record)
 	}
 	if err != nil && !errors.Is(err, ErrNotFound) && ctx.Err() == nil {

@@ -36,7 +36,8 @@ func TestOutdatedSignaturesAreVerifiedAgainOnce(t *testing.T) {
 	if n := s.fake.callCount("inspect"); n != 2 {
 		t.Errorf("inspected %d times, want one failure and one success", n)
 	}
-	if stored, err := s.store.Document(t.Context(), file.Hash); err != nil || len(stored.Info.Signatures) != 0 || len(stored.Info.ReplacedFonts) != 1 {
+	stored, err := s.store.Document(t.Context(), file.Hash)
+	if err != nil || len(stored.Info.Signatures) != 0 || len(stored.Info.ReplacedFonts) != 1 {
 		t.Errorf("stored record: %+v, %v", stored, err)
 	}
 }

@@ -46,7 +46,8 @@ func TestTesseractReadsScanInEveryOrientation(t *testing.T) {
 	}
 	defer func() { _ = pool.Close() }()
 	engine.UseNormalPriority()
-	file, size := filepath.Join("testdata", "scan-read-as-english.pdf"), document.Size{W: 595, H: 842}
+	file := filepath.Join("testdata", "scan-read-as-english.pdf")
+	size := document.Size{W: 595, H: 842}
 	var want document.Box // of the first word
 	for turns := range 4 {
 		lines, err := engine.Recognize(t.Context(), size, func(width int) (document.Image, error) {
@@ -71,6 +72,8 @@ func TestTesseractReadsScanInEveryOrientation(t *testing.T) {
 		if err := pool.Rotate(t.Context(), file, turned, nil, 90); err != nil {
 			t.Fatal(err)
 		}
-		file, size, want = turned, document.Size{W: size.H, H: size.W}, document.Box{X: size.H - box.Y - box.H, Y: box.X, W: box.H, H: box.W}
+		file = turned
+		want = document.Box{X: size.H - box.Y - box.H, Y: box.X, W: box.H, H: box.W}
+		size = document.Size{W: size.H, H: size.W}
 	}
 }

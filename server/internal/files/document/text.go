@@ -53,7 +53,8 @@ func (s *Service) outlineFromText(ctx context.Context, hash string) Outline {
 	defer cancel()
 	out, err := s.outlines.load(ctx, hash, hash, func() (Outline, bool, error) {
 		pages, isProvisional, err := s.loadPageTexts(ctx, hash)
-		found, headings := Outline{IsProvisional: isProvisional}, outline.Find(pages)
+		found := Outline{IsProvisional: isProvisional}
+		headings := outline.Find(pages)
 		for _, h := range headings[:min(len(headings), MaxOutlineEntries)] {
 			h.Title = CleanTitle(h.Title)
 			found.Entries = append(found.Entries, h.OutlineEntry)
@@ -90,7 +91,8 @@ func (s *Service) loadPageTexts(ctx context.Context, hash string) (pages []outli
 	if err != nil {
 		return nil, false, err
 	}
-	wasRecognizing, used := s.IsRecognizing(hash), 0
+	wasRecognizing := s.IsRecognizing(hash)
+	used := 0
 	for i, size := range record.Info.PageSizes {
 		t := Text{Truncated: true}
 		if used < maxAnalyzedBytes {
@@ -101,7 +103,8 @@ func (s *Service) loadPageTexts(ctx context.Context, hash string) (pages []outli
 		for _, w := range t.WordTexts() {
 			used += len(w) + wordOverheadBytes
 		}
-		t.Links, t.Comments = nil, nil
+		t.Links = nil
+		t.Comments = nil
 		isProvisional = isProvisional || t.Scan == ScanPending && (wasRecognizing || s.IsRecognizing(hash))
 		pages = append(pages, outline.Page{PageText: t.PageText(i + 1), Width: float64(size.W), Height: float64(size.H), IsIncomplete: t.Truncated})
 	}

@@ -14,7 +14,8 @@ import (
 
 // draftPDF returns 100 pages of running text. An amendment is inserted twice per page, and moves all later line breaks.
 func draftPDF(b *testing.B, seed uint64, amendment string) *bytes.Buffer {
-	doc, random := fpdf.New("P", "mm", "A4", ""), rand.New(rand.NewPCG(seed, 0))
+	doc := fpdf.New("P", "mm", "A4", "")
+	random := rand.New(rand.NewPCG(seed, 0))
 	doc.SetFont("Times", "", 13)
 	doc.AddPage()
 	for n := 0; doc.PageNo() < 100; n++ {
@@ -45,7 +46,8 @@ func BenchmarkChanges(b *testing.B) {
 		return doc.Hash
 	}
 	for seed := uint64(0); b.Loop(); seed++ {
-		older, newer := extract(draftPDF(b, seed, "920 ")), extract(draftPDF(b, seed, "at most 720 "))
+		older := extract(draftPDF(b, seed, "920 "))
+		newer := extract(draftPDF(b, seed, "at most 720 "))
 		start := time.Now()
 		if got, err := s.Changes(b.Context(), older, newer); err != nil || len(got.Changes) < 150 {
 			b.Fatalf("%d changes, %v", len(got.Changes), err)

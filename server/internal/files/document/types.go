@@ -67,7 +67,8 @@ type Box struct {
 // Union returns the smallest box that covers both.
 func (b Box) Union(o Box) Box {
 	x0, y0 := min(b.X, o.X), min(b.Y, o.Y)
-	x1, y1 := max(b.X+b.W, o.X+o.W), max(b.Y+b.H, o.Y+o.H)
+	x1 := max(b.X+b.W, o.X+o.W)
+	y1 := max(b.Y+b.H, o.Y+o.H)
 	return Box{X: x0, Y: y0, W: x1 - x0, H: y1 - y0}
 }
 

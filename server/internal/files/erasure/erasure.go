@@ -158,7 +158,8 @@ func (s *Service) checkLimits(ctx context.Context, r request) error {
 			waiting++
 		}
 		if o.RequestedBy == r.RequestedBy && (waits || r.RequestedAt.Sub(o.ErasedAt) < 24*time.Hour) {
-			if own++; o.Hash == r.Hash { // its record would be replaced, and so never count twice
+			own++
+			if o.Hash == r.Hash { // its record would be replaced, and so never count twice
 				own = maxOwnErasures
 			}
 		}
@@ -228,7 +229,8 @@ func (s *Service) Approve(ctx context.Context, by roster.Person, hash string) er
 	if err != nil {
 		return err
 	}
-	r.ApprovedBy, r.Original = string(by.ID), current.Original
+	r.ApprovedBy = string(by.ID)
+	r.Original = current.Original
 	return s.erase(ctx, by, r)
 }
 
@@ -275,7 +277,8 @@ func (s *Service) erase(ctx context.Context, by roster.Person, r request) error 
 func (s *Service) commit(ctx context.Context, by roster.Person, r request) error {
 	s.workMu.Lock()
 	defer s.workMu.Unlock()
-	r.ErasedAt, r.NeedsSecondCheck = s.config.Now().UTC(), true
+	r.ErasedAt = s.config.Now().UTC()
+	r.NeedsSecondCheck = true
 	if err := s.save(ctx, r); err != nil {
 		return err
 	}
@@ -310,7 +313,8 @@ func (s *Service) checkAgain(ctx context.Context, r request) error {
 // takeBack ends an erasure that has deleted nothing yet. The PDF comes last, so that an interrupted call is repeated.
 func (s *Service) takeBack(ctx context.Context, by roster.Person, r request) error {
 	for _, hash := range []string{r.Original, r.Hash} {
-		if err := s.config.Registry.Roster().Do(ctx, roster.Actor{Person: by.ID, IsOwner: true}, roster.RestoreFile{Hash: hash}); err != nil {
+		err := s.config.Registry.Roster().Do(ctx, roster.Actor{Person: by.ID, IsOwner: true}, roster.RestoreFile{Hash: hash})
+		if err != nil {
 			return err
 		}
 		s.config.Documents.UnmarkErased(hash)

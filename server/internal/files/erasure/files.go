@@ -43,11 +43,14 @@ func (s *Service) describe(ctx context.Context, p roster.Person, uses []engine.F
 		} else if !manages && !isOwn {
 			continue
 		}
-		file.Hash, file.Name, file.At = use.Hash, cmp.Or(file.Name, use.Name), cmp.Or(file.At, use.At)
+		file.Hash = use.Hash
+		file.Name = cmp.Or(file.Name, use.Name)
+		file.At = cmp.Or(file.At, use.At)
 		if manages && title != "" && !slices.Contains(file.Meetings, title) {
 			file.Meetings = slices.Insert(file.Meetings, 0, title)
 		}
-		if described++; described >= maxDescribedUses && file.Name != "" {
+		described++
+		if described >= maxDescribedUses && file.Name != "" {
 			break
 		}
 	}

@@ -45,7 +45,8 @@ func (s *Service) Run(ctx context.Context) {
 		err := s.Finish(ctx)
 		close(done)
 		if !s.config.Registry.HasActiveSitting() && time.Now().After(nextCollection) && s.config.Registry.Clock().AllowsDeletion() {
-			err, nextCollection = errors.Join(err, s.Collect(ctx)), time.Now().Add(collectInterval)
+			err = errors.Join(err, s.Collect(ctx))
+			nextCollection = time.Now().Add(collectInterval)
 		}
 		wait := finishInterval
 		if err != nil && ctx.Err() == nil {
@@ -104,14 +105,17 @@ func (s *Service) purge(ctx context.Context) error {
 		}
 		err := s.checkAgain(ctx, r) // a crash or a failure of the storage has interrupted it
 		if _, isTakenBack := errors.AsType[*roster.Refusal](err); err != nil && !isTakenBack {
-			mustWait[r.Hash], mustWait[r.Original], errs = true, true, append(errs, err)
+			mustWait[r.Hash] = true
+			mustWait[r.Original] = true
+			errs = append(errs, err)
 		}
 	}
 	for hash := range s.room().ErasedFiles {
 		if !s.purgedHashes[hash] && !mustWait[hash] {
 			s.config.Documents.MarkErased(hash)
 			err := s.config.Documents.Purge(ctx, hash)
-			s.purgedHashes[hash], errs = err == nil, append(errs, err)
+			s.purgedHashes[hash] = err == nil
+			errs = append(errs, err)
 		}
 	}
 	return errors.Join(errs...)
@@ -119,7 +123,8 @@ func (s *Service) purge(ctx context.Context) error {
 
 // scrub removes purged files' remaining data from the database, and marks their erasures as finished.
 func (s *Service) scrub(ctx context.Context, purged []request) error {
-	inSitting, now := s.config.Registry.HasActiveSitting(), s.config.Now()
+	inSitting := s.config.Registry.HasActiveSitting()
+	now := s.config.Now()
 	if !slices.ContainsFunc(purged, func(r request) bool {
 		return (!inSitting || now.Sub(r.ErasedAt) > maxScrubDelay) && (!r.IsOwnFile || now.Sub(s.lastScrubAt).Abs() >= ownScrubInterval)
 	}) {
@@ -128,7 +133,8 @@ func (s *Service) scrub(ctx context.Context, purged []request) error {
 	s.lastScrubAt = now
 	err := s.config.Documents.Scrub(ctx)
 	for _, r := range purged {
-		if r.FinishedAt = s.config.Now().UTC(); err == nil {
+		r.FinishedAt = s.config.Now().UTC()
+		if err == nil {
 			err = s.save(ctx, r)
 		}
 	}

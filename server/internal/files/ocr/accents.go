@@ -59,7 +59,8 @@ func (l *layout) doubtfulWords() (out []wordRef) {
 
 // cropWithNeighbours returns the image of a word and the words on either side, from which Tesseract takes the baseline.
 func (l *layout) cropWithNeighbours(r wordRef) *image.Gray {
-	whole, words := l.crop(r.line), r.line.words
+	whole := l.crop(r.line)
+	words := r.line.words
 	left, right := 0, whole.Rect.Dx()
 	if i := r.index - 1; i > 0 {
 		left = min(max((words[i-1].right+words[i].left)/2, left), right)

@@ -41,7 +41,8 @@ func newRotation(source image.Point, angle float64) rotation {
 	w, h := float64(source.X), float64(source.Y)
 	// Both sides grow by an even number, so that a rotation by a right angle needs no interpolation.
 	side := func(along, across float64) int {
-		long, grown := along, along*math.Abs(cos)+across*math.Abs(sin)
+		long := along
+		grown := along*math.Abs(cos) + across*math.Abs(sin)
 		if math.Abs(sin) > math.Abs(cos) {
 			long = across
 		}
@@ -52,7 +53,8 @@ func newRotation(source image.Point, angle float64) rotation {
 
 // toSource converts a position in the rotated image to the source.
 func (r rotation) toSource(x, y float64) (sourceX, sourceY float64) {
-	x, y = x-float64(r.target.X)/2, y-float64(r.target.Y)/2
+	x = x - float64(r.target.X)/2
+	y = y - float64(r.target.Y)/2
 	return x*r.cos - y*r.sin + float64(r.source.X)/2, x*r.sin + y*r.cos + float64(r.source.Y)/2
 }
 
@@ -61,14 +63,18 @@ func (r rotation) toSource(x, y float64) (sourceX, sourceY float64) {
 func (r rotation) apply(g *image.Gray) *image.Gray {
 	const one = 1 << 16
 	out := newWhiteImage(r.target.X, r.target.Y)
-	stepX, stepY := int64(math.Round(r.cos*one)), int64(math.Round(r.sin*one))
+	stepX := int64(math.Round(r.cos * one))
+	stepY := int64(math.Round(r.sin * one))
 	for y := range r.target.Y {
 		startX, startY := r.toSource(0.5, float64(y)+0.5)
-		fx, fy := int64(math.Round((startX-0.5)*one)), int64(math.Round((startY-0.5)*one))
+		fx := int64(math.Round((startX - 0.5) * one))
+		fy := int64(math.Round((startY - 0.5) * one))
 		row := rowOf(out, y)
 		for x := range row {
 			if sx, sy := int(fx>>16), int(fy>>16); sx >= 0 && sy >= 0 && sx < r.source.X-1 && sy < r.source.Y-1 {
-				at, u, v := sy*g.Stride+sx, int(fx>>8&255), int(fy>>8&255)
+				at := sy*g.Stride + sx
+				u := int(fx >> 8 & 255)
+				v := int(fy >> 8 & 255)
 				top := int(g.Pix[at])*(256-u) + int(g.Pix[at+1])*u
 				bottom := int(g.Pix[at+g.Stride])*(256-u) + int(g.Pix[at+g.Stride+1])*u
 				row[x] = uint8((top*(256-v) + bottom*v) >> 16) //nolint:gosec // a weighted mean of bytes
@@ -143,9 +149,11 @@ func findComponents(g *image.Gray, threshold uint8) (out []*component) {
 		c := byRoot[root(i)]
 		if c == nil {
 			c = &component{}
-			byRoot[i], out = c, append(out, c)
+			byRoot[i] = c
+			out = append(out, c)
 		}
-		c.Rectangle, c.runs = c.Union(r.rect()), append(c.runs, r)
+		c.Rectangle = c.Union(r.rect())
+		c.runs = append(c.runs, r)
 	}
 	return out
 }

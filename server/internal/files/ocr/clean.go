@@ -21,14 +21,22 @@ func toGray(img image.Image) *image.Gray {
 	}
 	const cell, minRedness = 8, 40
 	w, h := img.Bounds().Dx(), img.Bounds().Dy()
-	gray, red, redCells := image.NewGray(image.Rect(0, 0, w, h)), image.NewGray(image.Rect(0, 0, w, h)), newWhiteImage(w/cell+1, h/cell+1)
-	readRow, pixels := rowReader(img), make([]uint8, 4*w)
+	gray := image.NewGray(image.Rect(0, 0, w, h))
+	red := image.NewGray(image.Rect(0, 0, w, h))
+	redCells := newWhiteImage(w/cell+1, h/cell+1)
+	readRow := rowReader(img)
+	pixels := make([]uint8, 4*w)
 	for y := range h {
 		readRow(y, pixels)
-		grayRow, redRow, cellRow := rowOf(gray, y), rowOf(red, y), rowOf(redCells, y/cell)
+		grayRow := rowOf(gray, y)
+		redRow := rowOf(red, y)
+		cellRow := rowOf(redCells, y/cell)
 		for x := range grayRow {
-			r, g, b := int(pixels[4*x]), int(pixels[4*x+1]), int(pixels[4*x+2])
-			grayRow[x], redRow[x] = uint8((77*r+150*g+29*b)>>8), pixels[4*x] //nolint:gosec // a weighted mean of bytes
+			r := int(pixels[4*x])
+			g := int(pixels[4*x+1])
+			b := int(pixels[4*x+2])
+			grayRow[x] = uint8((77*r + 150*g + 29*b) >> 8)
+			redRow[x] = pixels[4*x] //nolint:gosec // a weighted mean of bytes
 			if r-g > minRedness {
 				cellRow[x/cell] = 0
 			}
@@ -36,7 +44,9 @@ func toGray(img image.Image) *image.Gray {
 	}
 	minSealSide := max(w, h) / cell / 16 // 19 mm on A4
 	for _, c := range findComponents(redCells, inkThreshold) {
-		if short, long := min(c.Dx(), c.Dy()), max(c.Dx(), c.Dy()); short >= minSealSide && long < 3*short && short < min(w, h)/cell/2 {
+		short := min(c.Dx(), c.Dy())
+		long := max(c.Dx(), c.Dy())
+		if short >= minSealSide && long < 3*short && short < min(w, h)/cell/2 {
 			seal := image.Rectangle{Min: c.Min.Mul(cell), Max: c.Max.Mul(cell)}.Intersect(gray.Rect)
 			for y := seal.Min.Y; y < seal.Max.Y; y++ {
 				copy(rowOf(gray, y)[seal.Min.X:seal.Max.X], rowOf(red, y)[seal.Min.X:])
@@ -91,7 +101,8 @@ func (h *histogram) quantile(fraction float64, limit int) int {
 	}
 	left := int(fraction * float64(total))
 	for level, n := range h[:limit] {
-		if left -= n; left < 0 {
+		left -= n
+		if left < 0 {
 			return level
 		}
 	}
@@ -163,7 +174,8 @@ func isInterior(g *image.Gray, x, y int) bool {
 // sharpestAngle tries the angles up to the given number of steps on either side of center. The coordinates of the
 // points are at most side, and binPixels is the resolution of the projection profile.
 func sharpestAngle(points []image.Point, side int, center, step float64, steps, binPixels int) float64 {
-	best, bestScore := center, 0
+	best := center
+	bestScore := 0
 	bins := make([]int, 2*side/binPixels+1)
 	for i := range 2*steps + 1 {
 		angle := center + step*float64((i+1)/2*(1-i%2*2)) // the nearest first, so that it wins a tie
@@ -177,7 +189,8 @@ func sharpestAngle(points []image.Point, side int, center, step float64, steps, 
 			score += (bins[k+1] - bins[k]) * (bins[k+1] - bins[k])
 		}
 		if score > bestScore {
-			best, bestScore = angle, score
+			best = angle
+			bestScore = score
 		}
 	}
 	return best
@@ -221,7 +234,8 @@ func eraseStampFrames(g *image.Gray, components []*component, letterHeight int) 
 		if h < 2*letterHeight || h > 6*letterHeight || w < 2*h || w > 8*h || len(c.runs) < h*3/2 { // most rows cross two sides
 			continue
 		}
-		if inside := c.Inset(h / 3); hasInk(g, inside) && !slices.ContainsFunc(c.runs, func(r run) bool { return r.rect().Overlaps(inside) }) {
+		inside := c.Inset(h / 3)
+		if hasInk(g, inside) && !slices.ContainsFunc(c.runs, func(r run) bool { return r.rect().Overlaps(inside) }) {
 			for _, r := range c.runs {
 				fill(g, r.rect().Inset(-2), white)
 			}

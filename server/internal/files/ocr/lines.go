@@ -42,7 +42,8 @@ func newLayout(page *image.Gray, angle float64) *layout {
 	l := &layout{rotation: newRotation(page.Rect.Size(), angle)}
 	l.image = l.rotation.apply(page)
 	components := findComponents(l.image, inkThreshold)
-	if l.letterHeight = medianLetterHeight(components); l.letterHeight == 0 {
+	l.letterHeight = medianLetterHeight(components)
+	if l.letterHeight == 0 {
 		return l
 	}
 	eraseStampFrames(l.image, components, l.letterHeight)
@@ -80,9 +81,11 @@ func (l *layout) groupLetters() (lines []*textLine) {
 		line := l.lineContinuedBy(c, open)
 		if line == nil {
 			line = &textLine{middle: float64(c.center().Y)}
-			open, lines = append(open, line), append(lines, line)
+			open = append(open, line)
+			lines = append(lines, line)
 		}
-		line.letters, line.right = append(line.letters, c), max(line.right, c.Max.X)
+		line.letters = append(line.letters, c)
+		line.right = max(line.right, c.Max.X)
 		line.middle += (float64(c.center().Y) - line.middle) / float64(min(len(line.letters), 6))
 	}
 	return lines
@@ -150,7 +153,8 @@ func (l *layout) withBrokenOffParts(c *component) *component {
 	whole := &component{Rectangle: c.Rectangle, runs: slices.Clone(c.runs)}
 	for _, part := range l.componentsNear(reach) {
 		if part != c && part.line == nil && part.Overlaps(reach) && max(part.Dx(), part.Dy()) < l.letterHeight {
-			whole.Rectangle, whole.runs = whole.Union(part.Rectangle), append(whole.runs, part.runs...)
+			whole.Rectangle = whole.Union(part.Rectangle)
+			whole.runs = append(whole.runs, part.runs...)
 		}
 	}
 	return whole
@@ -168,9 +172,11 @@ func (t *textLine) measure(pageLetterHeight int) {
 	var bottoms, tops []int
 	ink, runs := 0, 0
 	for _, c := range t.letters {
-		bottoms, tops = append(bottoms, c.Max.Y), append(tops, c.Min.Y)
+		bottoms = append(bottoms, c.Max.Y)
+		tops = append(tops, c.Min.Y)
 		for _, r := range c.runs {
-			ink, runs = ink+min(int(r.x1-r.x0), pageLetterHeight/2), runs+1
+			ink = ink + min(int(r.x1-r.x0), pageLetterHeight/2)
+			runs = runs + 1
 		}
 	}
 	slices.Sort(bottoms)
@@ -183,7 +189,8 @@ func (t *textLine) measure(pageLetterHeight int) {
 
 // includePunctuation widens a line's box by the marks next to it that are too small for letters, such as a dash.
 func (l *layout) includePunctuation(line *textLine) {
-	letters, reach := line.box, 2*l.letterHeight
+	letters := line.box
+	reach := 2 * l.letterHeight
 	near := image.Rect(letters.Min.X-reach, line.baseline-line.capHeight, letters.Max.X+reach*2/3, line.baseline+line.capHeight*3/10)
 	for _, c := range l.componentsNear(near) {
 		if c.line != nil || !c.center().In(near) || max(c.Dx(), c.Dy()) < l.letterHeight/6 || c.Dy() > line.capHeight || c.Dx() > reach {
@@ -218,7 +225,8 @@ func (t *textLine) cropBox() image.Rectangle {
 
 // crop returns the image of a line, without the parts of the lines above and below that reach into its box.
 func (l *layout) crop(line *textLine) *image.Gray {
-	origin, out := line.cropBox().Min, newWhiteImage(line.cropBox().Dx(), line.cropBox().Dy())
+	origin := line.cropBox().Min
+	out := newWhiteImage(line.cropBox().Dx(), line.cropBox().Dy())
 	r := line.box.Inset(-1).Intersect(l.image.Rect)
 	for y := r.Min.Y; y < r.Max.Y; y++ {
 		copy(rowOf(out, y-origin.Y)[r.Min.X-origin.X:], rowOf(l.image, y)[r.Min.X:r.Max.X])
@@ -243,18 +251,21 @@ func (l *layout) inReadingOrder(lines []*textLine) (out []*textLine) {
 			start = i
 		}
 	}
-	below, above := map[*textLine][]*textLine{}, map[*textLine]int{}
+	below := map[*textLine][]*textLine{}
+	above := map[*textLine]int{}
 	for i, a := range lines {
 		for _, b := range lines[i+1:] {
 			if l.isDirectlyBelow(a, b) {
-				below[a], above[b] = append(below[a], b), above[b]+1
+				below[a] = append(below[a], b)
+				above[b] = above[b] + 1
 			}
 		}
 	}
 	done := map[*textLine]bool{}
 	for _, line := range lines {
 		for !done[line] {
-			done[line], out = true, append(out, line)
+			done[line] = true
+			out = append(out, line)
 			if next := below[line]; len(next) == 1 && above[next[0]] == 1 && len(line.words) > 1 {
 				line = next[0]
 			}
@@ -265,7 +276,9 @@ func (l *layout) inReadingOrder(lines []*textLine) (out []*textLine) {
 
 // isDirectlyBelow reports whether line b may continue the text of line a.
 func (l *layout) isDirectlyBelow(a, b *textLine) bool {
-	left, right, distance := max(a.box.Min.X, b.box.Min.X), min(a.box.Max.X, b.box.Max.X), b.baseline-a.baseline
+	left := max(a.box.Min.X, b.box.Min.X)
+	right := min(a.box.Max.X, b.box.Max.X)
+	distance := b.baseline - a.baseline
 	return left < right && distance > l.letterHeight && distance < a.capHeight*5/2 &&
 		!hasInk(l.rules, image.Rect((left+right)/2, a.baseline+a.capHeight/3, (left+right)/2+1, b.baseline))
 }

@@ -94,7 +94,8 @@ func (l *layout) takeSecondReading(line *textLine, words []word) {
 // spreadCharacters returns a copy of a line's image in which every gap between characters is wider by extra pixels.
 func spreadCharacters(g *image.Gray, extra int) *image.Gray {
 	w, h := g.Rect.Dx(), g.Rect.Dy()
-	cuts, inkEnd := []int{0}, 0
+	cuts := []int{0}
+	inkEnd := 0
 	for x := range w {
 		if hasInk(g, image.Rect(x, 0, x+1, h)) {
 			if inkEnd > 0 && x > inkEnd {

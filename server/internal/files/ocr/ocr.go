@@ -80,7 +80,8 @@ func (l *layout) dropHandwriting() error {
 	total, legible := 0, 0
 	for _, line := range l.lines {
 		confidence, runes := meanConfidence(line.words)
-		if total += runes; confidence >= minPrintConfidence {
+		total += runes
+		if confidence >= minPrintConfidence {
 			legible += runes
 		}
 		if confidence < minUprightConfidence || runes < len([]rune("MẬT")) { // the shortest line that matters is a secrecy stamp
@@ -116,7 +117,8 @@ func (t tesseract) findUprightLayout(ctx context.Context, page *image.Gray) (bes
 		confidence, runes := meanConfidence(words)
 		score := confidence * min(float64(runes)/minRunes, 1)
 		if score > bestScore {
-			best, bestScore = l, score
+			best = l
+			bestScore = score
 		}
 		if score >= minUprightConfidence || l.letterHeight == 0 {
 			break
@@ -134,7 +136,8 @@ func (l *layout) hasHorizontalText() bool {
 	gaps, narrowGaps := 0, 0
 	for _, line := range l.sample() {
 		for i, c := range line.letters[1:] {
-			if gaps++; c.Min.X-line.letters[i].Max.X < l.letterHeight/3 {
+			gaps++
+			if c.Min.X-line.letters[i].Max.X < l.letterHeight/3 {
 				narrowGaps++
 			}
 		}
@@ -157,7 +160,8 @@ func (t tesseract) readLines(ctx context.Context, l *layout, lines []*textLine) 
 func (l *layout) cropAll(lines []*textLine) (images []*image.Gray) {
 	pixelsLeft := 2 * len(l.image.Pix)
 	for _, line := range lines {
-		if pixelsLeft -= line.box.Dx() * line.box.Dy(); pixelsLeft < 0 {
+		pixelsLeft -= line.box.Dx() * line.box.Dy()
+		if pixelsLeft < 0 {
 			break
 		}
 		images = append(images, l.crop(line))
@@ -170,7 +174,8 @@ func meanConfidence(words []word) (mean float64, runes int) {
 	for _, w := range words {
 		for _, r := range w.text {
 			if unicode.IsLetter(r) || unicode.IsDigit(r) {
-				mean, runes = mean+w.confidence, runes+1
+				mean = mean + w.confidence
+				runes = runes + 1
 			}
 		}
 	}
@@ -185,11 +190,14 @@ func (l *layout) result(size document.Size) (out []document.Line) {
 		confidence, _ := meanConfidence(line.words)
 		return confidence < minLineConfidence
 	})
-	usualStroke, words, runes := medianStrokeWidth(lines), 0, 0
+	usualStroke := medianStrokeWidth(lines)
+	words := 0
+	runes := 0
 	for _, line := range l.inReadingOrder(lines) {
 		converted := document.Line{Bold: line.strokeWidth > boldStrokeRatio*usualStroke}
 		for _, w := range line.words {
-			words, runes = words+1, runes+utf8.RuneCountInString(w.text)
+			words = words + 1
+			runes = runes + utf8.RuneCountInString(w.text)
 			converted.Words = append(converted.Words, document.Word{Text: w.text, Box: l.boxOnPage(line, w, size)})
 		}
 		if words > document.MaxWordsPerPage || runes > document.MaxRunesPerPage {
@@ -214,14 +222,20 @@ func medianStrokeWidth(lines []*textLine) float64 {
 
 // boxOnPage returns the box of a word in points. As in typed text, all words of a line have the height of the font.
 func (l *layout) boxOnPage(line *textLine, w word, size document.Size) document.Box {
-	left, top, right, bottom := math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)
+	left := math.Inf(1)
+	top := math.Inf(1)
+	right := math.Inf(-1)
+	bottom := math.Inf(-1)
 	for _, x := range []int{w.left, w.right} {
 		x = min(max(line.cropBox().Min.X+x, line.box.Min.X), line.box.Max.X)
 		for _, y := range []int{line.baseline - line.capHeight*13/10, line.baseline + line.capHeight*3/10} {
 			sourceX, sourceY := l.rotation.toSource(float64(x), float64(y))
 			pageX := min(max(sourceX/float64(l.rotation.source.X), 0), 1) * float64(size.W)
 			pageY := min(max(sourceY/float64(l.rotation.source.Y), 0), 1) * float64(size.H)
-			left, top, right, bottom = min(left, pageX), min(top, pageY), max(right, pageX), max(bottom, pageY)
+			left = min(left, pageX)
+			top = min(top, pageY)
+			right = max(right, pageX)
+			bottom = max(bottom, pageY)
 		}
 	}
 	return document.Box{X: float32(left), Y: float32(top), W: float32(right - left), H: float32(bottom - top)}

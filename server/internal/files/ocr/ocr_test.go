@@ -97,7 +97,9 @@ func TestSealIsRemovedButRedTextIsKept(t *testing.T) {
 	drawText(t, page, red, 100, 100, "Red heading")
 	drawText(t, page, color.Black, 450, 900, "Name")
 	gray := toGray(page)
-	heading, name, ring := hasInk(gray, image.Rect(0, 0, 1000, 200)), hasInk(gray, image.Rect(450, 860, 550, 900)), hasInk(gray, image.Rect(0, 920, 1000, 1100))
+	heading := hasInk(gray, image.Rect(0, 0, 1000, 200))
+	name := hasInk(gray, image.Rect(450, 860, 550, 900))
+	ring := hasInk(gray, image.Rect(0, 920, 1000, 1100))
 	if !heading || !name || ring {
 		t.Errorf("ink of the heading: %v, of the name: %v, of the seal: %v", heading, name, ring)
 	}
@@ -123,7 +125,8 @@ func TestColumnsAreReadOneAfterTheOther(t *testing.T) {
 }
 
 func TestWorkOnNoiseIsBounded(t *testing.T) {
-	page, random := newWhiteImage(2000, 2000), rand.New(rand.NewPCG(1, 2))
+	page := newWhiteImage(2000, 2000)
+	random := rand.New(rand.NewPCG(1, 2))
 	for y := 0; y < 2000; y += 24 {
 		for x := 0; x < 2000; x += 50 {
 			fill(page, image.Rect(x, y, x+3, y+9+random.IntN(3)), 0)
@@ -185,7 +188,8 @@ func TestNumbersOfSkewedTableAreRead(t *testing.T) {
 
 func TestHandwritingIsNotReadAsWords(t *testing.T) { // [H22a]
 	e := openEngine(t)
-	if prereq.RequirePrograms(t, "pdftoppm"); !e.IsAvailable() {
+	prereq.RequirePrograms(t, "pdftoppm")
+	if !e.IsAvailable() {
 		prereq.SkipOrFailIfMissing(t, errors.New("tesseract-ocr-vie"))
 	}
 	e.UseNormalPriority()
@@ -237,7 +241,8 @@ func TestImageIsProcessedOnlyByAWorkerWithLowPriority(t *testing.T) {
 func TestFailureOfTesseractIsReported(t *testing.T) {
 	e := openEngine(t)
 	e.UseNormalPriority()
-	e.tesseract.Path, e.tesseract.Prefix = "no-such-program", nil
+	e.tesseract.Path = "no-such-program"
+	e.tesseract.Prefix = nil
 	page, _ := skewedTable(t, 0)
 	if _, err := recognize(t, e, page); err == nil || !strings.Contains(err.Error(), "no-such-program") {
 		t.Errorf("error = %v, want the worker's message", err)
@@ -272,7 +277,8 @@ func TestHookAboveIIsKeptOnlyWhereThePageHasOne(t *testing.T) {
 		l := newLayout(page, 0)
 		line := l.lines[0]
 		line.words = []word{{text: "chỉ,", right: 165 - line.cropBox().Min.X}}
-		if l.restoreDots(); line.words[0].text != c.want {
+		l.restoreDots()
+		if line.words[0].text != c.want {
 			t.Errorf("with a mark of %d pixels: %q, want %q", c.markHeight, line.words[0].text, c.want)
 		}
 	}
@@ -347,7 +353,8 @@ func TestSecondReadingOfANumber(t *testing.T) {
 		{word{text: "4,1", confidence: 60}, nil, "4,1"},
 	} {
 		line := &textLine{words: []word{c.first}}
-		if (&layout{}).takeSecondReading(line, c.second); joinWords(line.words, " ") != c.want {
+		(&layout{}).takeSecondReading(line, c.second)
+		if joinWords(line.words, " ") != c.want {
 			t.Errorf("%v, then %v: got %v, want %s", c.first, c.second, line.words, c.want)
 		}
 	}
@@ -361,7 +368,9 @@ func TestHorizontalTextIsToldFromSidewaysText(t *testing.T) {
 		drawText(t, prose, color.Black, 50+y%7, y, "the body of the letter runs across both of the columns")
 	}
 	for name, page := range map[string]*image.Gray{"table": table, "prose": prose} {
-		if upright, sideways := newLayout(page, 0).hasHorizontalText(), newLayout(page, math.Pi/2).hasHorizontalText(); !upright || sideways {
+		upright := newLayout(page, 0).hasHorizontalText()
+		sideways := newLayout(page, math.Pi/2).hasHorizontalText()
+		if !upright || sideways {
 			t.Errorf("%s: horizontal when upright: %v, when sideways: %v", name, upright, sideways)
 		}
 	}

@@ -37,20 +37,26 @@ var (
 func linesOf(pages []Page) (out []line) {
 	for n, p := range pages {
 		var lines []line
-		right, lastLeader, leaders := 0.8*p.Width, 0, 0
+		right := 0.8 * p.Width
+		lastLeader := 0
+		leaders := 0
 		for i, source := range p.Lines {
 			l := newLine(source.Words, p.Recognized)
-			l.page, l.index, l.isBold = n+1, i, source.Bold
+			l.page = n + 1
+			l.index = i
+			l.isBold = source.Bold
 			last := len(lines) - 1
 			switch {
 			case l.text == "", strings.Trim(l.text, "0123456789") == "" && (l.box[3] < 0.08*p.Height || l.box[1] > 0.92*p.Height):
 				continue
 			case last >= 0 && lines[last].isBeside(l) && labelPattern.MatchString(lines[last].text):
-				lines[last].text, lines[last].box[2] = lines[last].text+" "+l.text, l.box[2]
+				lines[last].text = lines[last].text + " " + l.text
+				lines[last].box[2] = l.box[2]
 			default:
 				lines = append(lines, l)
 			}
-			if right = max(right, l.box[2]); leaderPattern.MatchString(l.text[max(len(l.text)-20, 0):]) {
+			right = max(right, l.box[2])
+			if leaderPattern.MatchString(l.text[max(len(l.text)-20, 0):]) {
 				lastLeader, leaders = len(lines)-1, leaders+1
 				lines[lastLeader].isInContents = true
 			}
@@ -71,12 +77,14 @@ func newLine(words []protocol.TextWord, isRecognized bool) line {
 	if len(words) == 0 {
 		return line{}
 	}
-	l, last := line{box: words[0].Box, isRecognized: isRecognized}, words[len(words)-1]
+	l := line{box: words[0].Box, isRecognized: isRecognized}
+	last := words[len(words)-1]
 	texts := make([]string, len(words))
 	for i, w := range words {
 		texts[i] = w.Text
 	}
-	l.text, l.box[2] = strings.Join(texts, " "), last.Box[2]
+	l.text = strings.Join(texts, " ")
+	l.box[2] = last.Box[2]
 	l.hasCells = len(words) > 2 && last.Box[0]-words[len(words)-2].Box[2] > l.height() && !strings.ContainsFunc(last.Text, unicode.IsLetter)
 	return l
 }
@@ -116,7 +124,8 @@ func endOfQuotation(lines []line, i int) int {
 	}
 	depth := 0
 	for n := i; n < min(i+maxLines, len(lines)); n++ {
-		if depth += strings.Count(lines[n].text, "“") - strings.Count(lines[n].text, "”"); depth <= 0 {
+		depth += strings.Count(lines[n].text, "“") - strings.Count(lines[n].text, "”")
+		if depth <= 0 {
 			return n
 		}
 	}

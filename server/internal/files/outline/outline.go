@@ -67,9 +67,11 @@ const (
 // Find returns the headings in reading order.
 func Find(pages []Page) []Heading {
 	var out, parents []Heading
-	lines, quotedUntil := linesOf(pages), -1
+	lines := linesOf(pages)
+	quotedUntil := -1
 	for i, l := range lines {
-		if quotedUntil = max(quotedUntil, endOfQuotation(lines, i)); i <= quotedUntil {
+		quotedUntil = max(quotedUntil, endOfQuotation(lines, i))
+		if i <= quotedUntil {
 			continue
 		}
 		h, ok := keywordHeading(lines, i)
@@ -83,7 +85,9 @@ func Find(pages []Page) []Heading {
 		if at := slices.IndexFunc(parents, func(p Heading) bool { return p.rank == roman }); at >= 0 && h.rank >= numbered {
 			h.Label = parents[at].Label + "." + h.Label
 		}
-		h.Page, h.Line, h.Level = l.page, l.index, len(parents)
+		h.Page = l.page
+		h.Line = l.index
+		h.Level = len(parents)
 		parents, out = append(parents, h), append(out, h)
 	}
 	return out
@@ -94,13 +98,15 @@ func splitKeyword(l line) (h Heading, separator, rest string, ok bool) {
 	if !startsUpper(l.text) {
 		return h, "", "", false
 	}
-	m, runes := keywordPattern.FindStringSubmatch(text.LowerWithoutAccents(l.text)), []rune(l.text)
+	m := keywordPattern.FindStringSubmatch(text.LowerWithoutAccents(l.text))
+	runes := []rune(l.text)
 	if m == nil || len([]rune(m[0])) > len(runes) {
 		return h, "", "", false
 	}
 	m[1] = strings.Replace(m[1], "dien", "dieu", 1)
 	h.rank = rank(slices.IndexFunc(keywords, func(k string) bool { return text.LowerWithoutAccents(k) == m[1] }))
-	keyword, end := string(runes[:len(m[1])]), len([]rune(m[0]))
+	keyword := string(runes[:len(m[1])])
+	end := len([]rune(m[0]))
 	number := strings.TrimSpace(string(runes[len(m[1]) : end-len([]rune(m[3]))]))
 	switch {
 	case strings.Contains(number, " "): // "THỨ NHẤT", "SỐ II"
@@ -147,14 +153,18 @@ func numberedHeading(lines []line, i int, parents []Heading) (h Heading, ok bool
 	}
 	switch {
 	case strings.Trim(h.Label, "IVX") == "":
-		h.rank, ok = roman, l.isBold || isCapitals(m[3]) || standsAlone(lines, i)
+		h.rank = roman
+		ok = l.isBold || isCapitals(m[3]) || standsAlone(lines, i)
 	case !unicode.IsDigit(rune(h.Label[0])):
-		h.rank, ok = lettered, isCapitals(m[3])
+		h.rank = lettered
+		ok = isCapitals(m[3])
 	case isBelow(article): // a clause
 	case m[1] != "":
-		h.rank, ok = subnumbered, l.isBold
+		h.rank = subnumbered
+		ok = l.isBold
 	default:
-		h.rank, ok = numbered, l.isBold || isBelow(roman) && standsAlone(lines, i)
+		ok = l.isBold || isBelow(roman) && standsAlone(lines, i)
+		h.rank = numbered
 	}
 	h.Title = h.Label + ". " + titleFrom(lines, i, m[3])
 	return h, ok

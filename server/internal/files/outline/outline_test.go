@@ -12,9 +12,12 @@ func pageOf(content string) Page {
 	p := Page{Width: 595, Height: 842}
 	for n, row := range strings.Split(content, "\n") {
 		for column, cell := range strings.Split(strings.Trim(row, "*>"), "\t") {
-			l, x, y := protocol.TextLine{Bold: row[0] == '*'}, float64(85+200*column), float64(80+16*n)
+			l := protocol.TextLine{Bold: row[0] == '*'}
+			x := float64(85 + 200*column)
+			y := float64(80 + 16*n)
 			for w := range strings.FieldsSeq(cell) {
-				l.Words, x = append(l.Words, protocol.TextWord{Text: w, Box: [4]float64{x, y, x + 20, y + 15}}), x+23
+				l.Words = append(l.Words, protocol.TextWord{Text: w, Box: [4]float64{x, y, x + 20, y + 15}})
+				x = x + 23
 			}
 			if strings.HasSuffix(row, ">") {
 				l.Words[len(l.Words)-1].Box[2] = 550

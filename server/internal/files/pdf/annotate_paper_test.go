@@ -81,7 +81,9 @@ func TestMarginDoesNotRevealCroppedContent(t *testing.T) {
 func TestExportOfASignedFileWithNotes(t *testing.T) {
 	p := newPool(t, nil)
 	note, icon := textNote(t), textNote(t)
-	note.AttachedTo, icon.ID, icon.IsIcon = "mark", "icon", true
+	note.AttachedTo = "mark"
+	icon.ID = "icon"
+	icon.IsIcon = true
 	file := emptyPagePDF(t, "/MediaBox [0 0 300 220]", "<< /ByteRange [0 1 2 3] >>")
 	out := exportStrokes(t, p, file, append(strokesForEveryTool(t), note, icon, rectangleAt(t, 340, 10), rectangleAt(t, 10, 500)))
 	checkPageSizes(t, p, out, "[{400 220} {300 220} {300 220}]")

@@ -212,7 +212,8 @@ func renderWithPoppler(t testing.TB, path string) image.Image {
 	t.Helper()
 	prereq.RequirePrograms(t, "pdftoppm")
 	to := filepath.Join(t.TempDir(), "page")
-	if out, err := exec.CommandContext(t.Context(), "pdftoppm", "-png", "-cropbox", "-singlefile", "-r", fmt.Sprint(72*pixelsPerPoint), path, to).CombinedOutput(); err != nil {
+	out, err := exec.CommandContext(t.Context(), "pdftoppm", "-png", "-cropbox", "-singlefile", "-r", fmt.Sprint(72*pixelsPerPoint), path, to).CombinedOutput()
+	if err != nil {
 		t.Fatalf("pdftoppm: %v\n%s", err, out)
 	}
 	f, err := os.Open(to + ".png")
@@ -266,7 +267,8 @@ func matchesNeighbour(m image.Image, bounds image.Rectangle, x, y int, c [3]int)
 			}
 			o := rgbAt(m, x+dx, y+dy)
 			for i := range o {
-				low[i], high[i] = min(low[i], o[i]), max(high[i], o[i])
+				low[i] = min(low[i], o[i])
+				high[i] = max(high[i], o[i])
 			}
 		}
 	}
@@ -394,7 +396,8 @@ func TestExportRefusesInvalidInput(t *testing.T) {
 		}
 	}
 	odd := strokesForEveryTool(t)
-	odd[0].Ink, odd[1].Tool = "!", "spray"
+	odd[0].Ink = "!"
+	odd[1].Tool = "spray"
 	out := exportStrokes(t, p, emptyPagePDF(t, "/MediaBox [0 0 300 220]"), odd)
 	if got := readStrokes(t, out); len(got) != len(odd)-2 {
 		t.Errorf("%d strokes", len(got))

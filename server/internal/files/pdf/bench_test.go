@@ -14,7 +14,8 @@ const benchPages = 20
 // BenchmarkTextPage1600 renders and encodes text pages at 1,600 px. It also runs pdftoppm with raw output and with PNG
 // output, and reports the rendering time as a ratio to each pdftoppm time.
 func BenchmarkTextPage1600(b *testing.B) {
-	p, file := newPool(b, func(c *Config) { c.Workers = 1 }), textPDF(b, benchPages)
+	p := newPool(b, func(c *Config) { c.Workers = 1 })
+	file := textPDF(b, benchPages)
 	if _, err := p.Draw(b.Context(), file, benchPages, 1600, document.Rect{}); err != nil {
 		b.Fatal(err)
 	}
@@ -53,7 +54,8 @@ func pdftoppm(b *testing.B, tool, file string, args ...string) (time.Duration, e
 }
 
 func BenchmarkTextOfPage(b *testing.B) {
-	p, file := newPool(b, func(c *Config) { c.Workers = 1 }), textPDF(b, benchPages)
+	p := newPool(b, func(c *Config) { c.Workers = 1 })
+	file := textPDF(b, benchPages)
 	page := 0
 	for b.Loop() {
 		page = page%benchPages + 1

@@ -134,7 +134,8 @@ func (o *openFile) renderToBitmap(v renderRegion, bitmap references.FPDF_BITMAP,
 	x, y := left-v.rect.X, top-v.rect.Y
 	flags := enums.FPDF_RENDER_FLAG_ANNOT | enums.FPDF_RENDER_FLAG_REVERSE_BYTE_ORDER
 	if v.withoutAnnotations {
-		flags, form = flags&^enums.FPDF_RENDER_FLAG_ANNOT, ""
+		flags = flags &^ enums.FPDF_RENDER_FLAG_ANNOT
+		form = ""
 	}
 	_, err = o.pdfium.FPDF_RenderPageBitmap(&requests.FPDF_RenderPageBitmap{
 		Bitmap: bitmap, Page: v.page, StartX: x, StartY: y, SizeX: v.pageW, SizeY: v.pageH, Flags: flags,

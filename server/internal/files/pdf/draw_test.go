@@ -43,7 +43,8 @@ func drawPage(t testing.TB, p *Pool, file string, page, width int) (document.Ima
 
 func TestDrawTextPage(t *testing.T) {
 	t.Parallel()
-	p, file := newPool(t, nil), textPDF(t, 2)
+	p := newPool(t, nil)
+	file := textPDF(t, 2)
 	for _, c := range []struct{ width, most int }{{800, 80_000}, {1600, 260_000}} {
 		picture, img := drawPage(t, p, file, 2, c.width)
 		if picture.ContentType != "image/png" || picture.Width != c.width {
@@ -61,7 +62,8 @@ func TestDrawTextPage(t *testing.T) {
 
 func TestTilesMatchWholePage(t *testing.T) {
 	t.Parallel()
-	p, file := newPool(t, nil), textPDF(t, 1)
+	p := newPool(t, nil)
+	file := textPDF(t, 1)
 	picture, whole := drawPage(t, p, file, 1, 1600)
 	for y := 0; y < picture.Height; y += 512 {
 		for x := 0; x < picture.Width; x += 512 {
@@ -189,7 +191,8 @@ func TestDrawSizes(t *testing.T) {
 
 func TestDrawRefusesInvalidRequests(t *testing.T) {
 	t.Parallel()
-	p, file := newPool(t, nil), textPDF(t, 1)
+	p := newPool(t, nil)
+	file := textPDF(t, 1)
 	for _, c := range []struct {
 		name        string
 		page, width int

@@ -49,7 +49,8 @@ func encode(p rgbxBitmap) (document.Image, error) {
 		if err != nil {
 			return picture, err
 		}
-		picture.ContentType, picture.Data = "image/png", data
+		picture.ContentType = "image/png"
+		picture.Data = data
 		if len(data) <= int(maxBytesPerPixel*float64(p.w)*float64(p.h))+1024 {
 			return picture, nil
 		}
@@ -59,7 +60,8 @@ func encode(p rgbxBitmap) (document.Image, error) {
 		return picture, err
 	}
 	if picture.Data == nil || len(data) < len(picture.Data) {
-		picture.ContentType, picture.Data = "image/jpeg", data
+		picture.ContentType = "image/jpeg"
+		picture.Data = data
 	}
 	return picture, nil
 }
@@ -118,7 +120,8 @@ func quantise(p rgbxBitmap) quantisedBitmap {
 		for x := range out {
 			if now := [3]byte(row[4*x:]); now != last {
 				last = now
-				if index = colors.index(now[0], now[1], now[2]); colors.isFull {
+				index = colors.index(now[0], now[1], now[2])
+				if colors.isFull {
 					return quantisedBitmap{hasColor: true}
 				}
 			}

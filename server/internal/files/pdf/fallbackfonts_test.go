@@ -19,7 +19,8 @@ import (
 
 func TestFallbackFontFS(t *testing.T) {
 	t.Parallel()
-	if err := fstest.TestFS(memFS(pdffonts.Files()), "usr/share/fonts/Times-New-Roman-Regular.ttf", "usr/share/fonts/Arial-Bold.ttf"); err != nil {
+	err := fstest.TestFS(memFS(pdffonts.Files()), "usr/share/fonts/Times-New-Roman-Regular.ttf", "usr/share/fonts/Arial-Bold.ttf")
+	if err != nil {
 		t.Error(err)
 	}
 }

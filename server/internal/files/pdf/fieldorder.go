@@ -38,10 +38,12 @@ func (p *textRun) readingOrderIndex(others []*textRun) int {
 		case !isParallel(o.glyphs[0], p.glyphs[0]):
 		case sameBaseline(o.v0, o.v1, p.v0, p.v1):
 			if o.u0 < p.u0 && o.u1 > farthest {
-				left, farthest = i, o.u1
+				left = i
+				farthest = o.u1
 			}
 		case o.v1 < p.v1 && o.u0 < p.u1 && o.u1 > p.u0 && o.v1 > lowest:
-			above, lowest = i, o.v1
+			above = i
+			lowest = o.v1
 		}
 	}
 	switch {

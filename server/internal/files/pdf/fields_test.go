@@ -85,7 +85,8 @@ func TestFieldOnPageWithInheritedFonts(t *testing.T) {
 
 func TestFieldsInTiles(t *testing.T) {
 	t.Parallel()
-	p, file := newPool(t, nil), signedPDF(t, a4MediaBox, "")
+	p := newPool(t, nil)
+	file := signedPDF(t, a4MediaBox, "")
 	_, whole := drawPage(t, p, file, 1, 1600)
 	tile := document.Rect{X: 512, Y: 512, W: 512, H: 512}
 	part, err := p.Draw(testContext(t), file, 1, 1600, tile)

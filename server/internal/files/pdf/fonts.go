@@ -13,7 +13,9 @@ import (
 // line, because checking every glyph would double the extraction time.
 func (o *openFile) detectLineFonts(page references.FPDF_TEXTPAGE, lines []document.Line, samples [][]int) error {
 	for i := range lines {
-		bold, italic, legacy := true, true, false
+		bold := true
+		italic := true
+		legacy := false
 		for _, at := range samples[i] {
 			info, err := o.pdfium.FPDFText_GetFontInfo(&requests.FPDFText_GetFontInfo{TextPage: page, Index: at})
 			if isWasmTrap(err) {
@@ -27,7 +29,9 @@ func (o *openFile) detectLineFonts(page references.FPDF_TEXTPAGE, lines []docume
 			italic = italic && isItalicFont(info.FontName, info.Flags)
 			legacy = legacy || isLegacyEncodedFont(info.FontName)
 		}
-		lines[i].Bold, lines[i].Italic, lines[i].LegacyEncoded = bold, italic, legacy
+		lines[i].Bold = bold
+		lines[i].Italic = italic
+		lines[i].LegacyEncoded = legacy
 	}
 	return nil
 }

@@ -22,7 +22,8 @@ func joinFiles(t *testing.T, p *Pool, footer string, files ...string) (path stri
 	var out bytes.Buffer
 	var sections []pdfjoin.Section
 	var bookmarks []pdfjoin.Bookmark
-	joined, temporary := pdfjoin.NewWriter(&out), filepath.Join(t.TempDir(), "fragment")
+	joined := pdfjoin.NewWriter(&out)
+	temporary := filepath.Join(t.TempDir(), "fragment")
 	for n, file := range files {
 		fragment, err := p.WriteFragment(testContext(t), file, temporary, pdfjoin.Part{FirstObject: joined.NextObject(), Footer: footer})
 		if err != nil {
@@ -33,7 +34,8 @@ func joinFiles(t *testing.T, p *Pool, footer string, files ...string) (path stri
 		if err := errors.Join(err, addErr); err != nil {
 			t.Fatal(err)
 		}
-		sections, bookmarks = append(sections, section), append(bookmarks, pdfjoin.Bookmark{Title: "Tệp " + filepath.Base(file), Level: n % 2, Page: section.FirstPage})
+		sections = append(sections, section)
+		bookmarks = append(bookmarks, pdfjoin.Bookmark{Title: "Tệp " + filepath.Base(file), Level: n % 2, Page: section.FirstPage})
 	}
 	if err := joined.Finish("Tập tài liệu", sections, bookmarks); err != nil {
 		t.Fatal(err)

@@ -124,7 +124,8 @@ func readFrame(r io.Reader, header any) (body []byte, err error) {
 	if _, err := io.ReadFull(r, pending[:]); err != nil {
 		return nil, err
 	}
-	hn, bn := binary.BigEndian.Uint32(pending[:]), binary.BigEndian.Uint32(pending[4:])
+	hn := binary.BigEndian.Uint32(pending[:])
+	bn := binary.BigEndian.Uint32(pending[4:])
 	if hn > maxHeaderBytes || bn > maxBodyBytes {
 		return nil, fmt.Errorf("frame too large: header %d, body %d bytes", hn, bn)
 	}

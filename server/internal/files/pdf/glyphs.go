@@ -52,7 +52,8 @@ func (e *engine) extractText(path string, number int) (*document.Text, error) {
 		if _, closeErr := o.pdfium.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}); err == nil {
 			err = closeErr
 		}
-		text.Links, text.Content = links, content
+		text.Links = links
+		text.Content = content
 		text.AddComments(comments)
 		return err
 	})
@@ -187,9 +188,14 @@ func (o *openFile) readGlyphs(page references.FPDF_TEXTPAGE, transform pageTrans
 			if !transform.contains(g.box) {
 				break // outside the visible page
 			}
-			g.pdfiumCharIndex, g.char = i, char
-			g.spaceBefore, g.inferredSpace, g.spaceX, g.spaceY = pending.spaceBefore, pending.inferredSpace, pending.spaceX, pending.spaceY
-			glyphs, pending = append(glyphs, g), glyph{}
+			g.pdfiumCharIndex = i
+			g.char = char
+			g.spaceBefore = pending.spaceBefore
+			g.inferredSpace = pending.inferredSpace
+			g.spaceX = pending.spaceX
+			g.spaceY = pending.spaceY
+			glyphs = append(glyphs, g)
+			pending = glyph{}
 		}
 	}
 	return glyphs, count.Count > n, nil
@@ -206,7 +212,9 @@ func (o *openFile) readSpace(page references.FPDF_TEXTPAGE, i int, transform pag
 		return nil
 	}
 	blank, err := o.readCharBox(page, i, transform)
-	next.spaceBefore, next.spaceX, next.spaceY = true, (blank.x0+blank.x1)/2, (blank.y0+blank.y1)/2
+	next.spaceBefore = true
+	next.spaceX = (blank.x0 + blank.x1) / 2
+	next.spaceY = (blank.y0 + blank.y1) / 2
 	return err
 }
 

@@ -116,7 +116,8 @@ func (o *openFile) surroundings(w signature.Widget) (region renderRegion, inner 
 		got, err := o.pdfium.FPDFAnnot_GetRect(&requests.FPDFAnnot_GetRect{Annotation: a})
 		if err == nil {
 			r := got.Rect
-			region.page, box = page, transform.transformRect(float64(r.Left), float64(r.Bottom), float64(r.Right), float64(r.Top))
+			region.page = page
+			box = transform.transformRect(float64(r.Left), float64(r.Bottom), float64(r.Right), float64(r.Top))
 		}
 		return err
 	})

@@ -18,7 +18,8 @@ import (
 // The line "Chi 15 ty, so: ..../QD" is set in 24 points at (72, 700). "15" spans x 115 to 142, and the dots 218 to 245.
 func TestAppearanceThatHidesWordsIsAChange(t *testing.T) { // [H19c]
 	t.Parallel()
-	p, at := newPool(t, nil), time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC)
+	p := newPool(t, nil)
+	at := time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC)
 	signer := signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029)
 	text := func(x, y int, s string) string { return fmt.Sprintf(" BT /F 24 Tf %d %d Td (%s) Tj ET ", x, y, s) }
 	const white, number, line = "1 g 114 695 29 28 re f ", "[60 560 300 620]", "[60 680 330 740]"
@@ -56,7 +57,8 @@ func TestAppearanceThatHidesWordsIsAChange(t *testing.T) { // [H19c]
 		if err != nil || len(info.Signatures) != 2 {
 			t.Fatalf("%s: %+v, %v", name, info.Signatures, err)
 		}
-		first, last := info.Signatures[0], info.Signatures[1]
+		first := info.Signatures[0]
+		last := info.Signatures[1]
 		if (first.State == document.SignatureChanged) != c.hides || (first.HiddenOnPage == 1) != c.hides || first.SignedBytes != int64(len(signed)) ||
 			last.State != document.SignatureIntact {
 			t.Errorf("%s: %s on page %d, then %s", name, first.State, first.HiddenOnPage, last.State)
@@ -65,21 +67,24 @@ func TestAppearanceThatHidesWordsIsAChange(t *testing.T) { // [H19c]
 		if fresh, _ := drawPage(t, p, writeTempFile(t, "fresh.pdf", paper.Bytes()), 1, 400); !bytes.Equal(afterCheck.Data, fresh.Data) {
 			t.Errorf("%s: the check has changed how the page is drawn", name)
 		}
-		if _, err := p.VerifyAdded(testContext(t), paper.Bytes(), len(signed)); errors.Is(err, &document.Refusal{Code: protocol.CodeSignatureHidesWords}) != c.hides {
+		_, err = p.VerifyAdded(testContext(t), paper.Bytes(), len(signed))
+		if errors.Is(err, &document.Refusal{Code: protocol.CodeSignatureHidesWords}) != c.hides {
 			t.Errorf("%s: as a signature on our own document: %v", name, err)
 		}
 	}
 }
 
 func TestWordsCannotBeHiddenInTwoSteps(t *testing.T) {
-	paper, at := signaturetest.New(t, "Chi 15 ty"), time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC)
+	paper := signaturetest.New(t, "Chi 15 ty")
+	at := time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC)
 	signer := signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029)
 	paper.Sign(signer, at)
 	for _, content := range []string{"0 G 1 w 123 690 m 123 730 l 135 690 m 135 730 l S", "1 g 114 688 29 44 re f"} {
 		paper.Appearance = signaturetest.Appearance{Rect: "[0 400 595 800]", Content: content} // its size alone is a change
 		paper.Sign(signer, at)
 	}
-	if info, err := newPool(t, nil).Inspect(testContext(t), writeTempFile(t, "signed.pdf", paper.Bytes())); err != nil || info.Signatures[0].HiddenOnPage != 1 {
+	info, err := newPool(t, nil).Inspect(testContext(t), writeTempFile(t, "signed.pdf", paper.Bytes()))
+	if err != nil || info.Signatures[0].HiddenOnPage != 1 {
 		t.Errorf("got %+v, %v", info.Signatures, err)
 	}
 }
@@ -90,11 +95,13 @@ func TestFirstSignatureMayNotHideApprovedWords(t *testing.T) {
 	paper.Appearance = signaturetest.Appearance{Rect: "[60 680 330 740]", Content: "1 g 114 695 29 28 re f"}
 	paper.Sign(signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029), time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC))
 	p := newPool(t, nil)
-	if _, err := p.VerifyAdded(testContext(t), paper.Bytes(), len(approved)); !errors.Is(err, &document.Refusal{Code: protocol.CodeSignatureHidesWords}) {
+	_, err := p.VerifyAdded(testContext(t), paper.Bytes(), len(approved))
+	if !errors.Is(err, &document.Refusal{Code: protocol.CodeSignatureHidesWords}) {
 		t.Errorf("got %v", err)
 	}
 	// In an incoming file, the signer has signed what the page shows.
-	if info, err := p.Inspect(testContext(t), writeTempFile(t, "signed.pdf", paper.Bytes())); err != nil || info.Signatures[0].State != document.SignatureIntact {
+	info, err := p.Inspect(testContext(t), writeTempFile(t, "signed.pdf", paper.Bytes()))
+	if err != nil || info.Signatures[0].State != document.SignatureIntact {
 		t.Errorf("got %+v, %v", info.Signatures, err)
 	}
 }
@@ -106,7 +113,8 @@ func TestCountersignaturesOfOtherProgramsHideNothing(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if info, err := p.Inspect(testContext(t), writeTempFile(t, name, data)); err != nil || info.Signatures[0].State != document.SignatureIntact {
+		info, err := p.Inspect(testContext(t), writeTempFile(t, name, data))
+		if err != nil || info.Signatures[0].State != document.SignatureIntact {
 			t.Errorf("%s: %+v, %v", name, info.Signatures, err)
 		}
 	}

@@ -69,7 +69,8 @@ func TestInspectRefusals(t *testing.T) {
 			wantCode(t, err, c.code)
 		})
 	}
-	if info, err := p.Inspect(testContext(t), writeTempFile(t, "file.pdf", pdfWithPageCount(5000))); err != nil || info.PageCount() != 5000 {
+	info, err := p.Inspect(testContext(t), writeTempFile(t, "file.pdf", pdfWithPageCount(5000)))
+	if err != nil || info.PageCount() != 5000 {
 		t.Errorf("5,000 pages: %d, %v", info.PageCount(), err)
 	}
 }

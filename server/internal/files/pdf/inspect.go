@@ -87,7 +87,8 @@ func (w *outlineCollector) addChildren(parent *references.FPDF_BOOKMARK, level i
 	if level >= document.MaxOutlineLevel {
 		return nil
 	}
-	lib, doc := w.file.pdfium, w.file.doc
+	lib := w.file.pdfium
+	doc := w.file.doc
 	child, err := lib.FPDFBookmark_GetFirstChild(&requests.FPDFBookmark_GetFirstChild{Document: doc, Bookmark: parent})
 	if err != nil {
 		return err
@@ -109,7 +110,8 @@ func (w *outlineCollector) addChildren(parent *references.FPDF_BOOKMARK, level i
 }
 
 func (w *outlineCollector) add(bookmark references.FPDF_BOOKMARK, level int) error {
-	lib, doc := w.file.pdfium, w.file.doc
+	lib := w.file.pdfium
+	doc := w.file.doc
 	title, err := lib.FPDFBookmark_GetTitle(&requests.FPDFBookmark_GetTitle{Bookmark: bookmark})
 	if err != nil {
 		return err

@@ -40,7 +40,8 @@ func joinRunsOnce(runs []*textRun) []*textRun {
 
 // findJoinTarget returns the earlier text run that p should be merged into, or nil if there is none.
 func findJoinTarget(earlier []*textRun, p *textRun) *textRun {
-	best, bestGap := (*textRun)(nil), math.Inf(1)
+	best := (*textRun)(nil)
+	bestGap := math.Inf(1)
 	for i := len(earlier) - 1; i >= 0 && i >= len(earlier)-maxRunsSearchedForJoin; i-- {
 		e := earlier[i]
 		if !isParallel(e.glyphs[0], p.glyphs[0]) || !sameBaseline(e.v0, e.v1, p.v0, p.v1) {
@@ -52,7 +53,8 @@ func findJoinTarget(earlier []*textRun, p *textRun) *textRun {
 		height := max(e.v1-e.v0, p.v1-p.v0)
 		for _, gap := range []float64{p.u0 - e.u1, e.u0 - p.u1} { // after it, before it
 			if gap >= -minWordGap*height && gap <= maxGapForJoin*height && math.Abs(gap) < bestGap {
-				best, bestGap = e, math.Abs(gap)
+				best = e
+				bestGap = math.Abs(gap)
 			}
 		}
 	}
@@ -116,7 +118,9 @@ func (p *textRun) reassignSpaces() {
 		}
 		if to != i {
 			first := &p.glyphs[to]
-			first.spaceBefore, first.spaceX, first.spaceY = true, g.spaceX, g.spaceY
+			first.spaceBefore = true
+			first.spaceX = g.spaceX
+			first.spaceY = g.spaceY
 			g.spaceBefore = false
 		}
 	}

@@ -87,9 +87,15 @@ type textRun struct {
 
 func (p *textRun) add(g lineGlyph) {
 	if len(p.glyphs) == 0 {
-		p.u0, p.v0, p.u1, p.v1 = g.u0, g.v0, g.u1, g.v1
+		p.u0 = g.u0
+		p.v0 = g.v0
+		p.u1 = g.u1
+		p.v1 = g.v1
 	} else {
-		p.u0, p.v0, p.u1, p.v1 = min(p.u0, g.u0), min(p.v0, g.v0), max(p.u1, g.u1), max(p.v1, g.v1)
+		p.u0 = min(p.u0, g.u0)
+		p.v0 = min(p.v0, g.v0)
+		p.u1 = max(p.u1, g.u1)
+		p.v1 = max(p.v1, g.v1)
 	}
 	p.glyphs = append(p.glyphs, g)
 }
@@ -155,7 +161,8 @@ func continuesRun(last, next lineGlyph) bool {
 	if !sameBaseline(last.v0, last.v1, next.v0, next.v1) {
 		return false
 	}
-	gap, height := gapBetweenGlyphs(last, next), max(last.v1-last.v0, next.v1-next.v0)
+	gap := gapBetweenGlyphs(last, next)
+	height := max(last.v1-last.v0, next.v1-next.v0)
 	return gap >= -maxKerningOverlap*height && gap <= maxGapWithinLine*height
 }
 
@@ -182,7 +189,8 @@ func sameBaseline(a0, a1, b0, b1 float64) bool {
 func (p *textRun) toLine() document.Line {
 	var line document.Line
 	var word []lineGlyph
-	height, tracking := p.v1-p.v0, p.condensedLetterSpacing()
+	height := p.v1 - p.v0
+	tracking := p.condensedLetterSpacing()
 	for i, g := range p.glyphs {
 		if i > 0 && startsNewWord(p.glyphs[i-1], g, height, tracking) {
 			line.Words = appendWord(line.Words, word)

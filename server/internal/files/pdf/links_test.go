@@ -93,7 +93,8 @@ func TestFonts(t *testing.T) {
 	}
 	var bold, italic []bool
 	for _, l := range readText(t, newPool(t, nil), path, 1).Lines {
-		bold, italic = append(bold, l.Bold), append(italic, l.Italic)
+		bold = append(bold, l.Bold)
+		italic = append(italic, l.Italic)
 	}
 	if want := []bool{false, false, true, false}; !reflect.DeepEqual(italic, want) {
 		t.Errorf("italic lines %v, want %v", italic, want)

@@ -85,7 +85,8 @@ func (e *engine) readMarkup(o *openFile) (*markup, error) {
 		return nil, err
 	}
 	m := &markup{path: o.path, stat: o.stat, isUnread: err != nil}
-	if e.markup = m; err == nil {
+	e.markup = m
+	if err == nil {
 		var completed bytes.Buffer
 		m.comments = file.Comments()
 		if written, err := file.AddAppearances(&completed); written && err == nil {
@@ -121,7 +122,9 @@ func (e *engine) addComments(o *openFile, info *document.Info) error {
 	}
 	m, err := e.readMarkup(o)
 	if err == nil {
-		info.Comments, info.CommentCount, info.CommentsUnread = document.LimitComments(m.comments), len(m.comments), m.isUnread
+		info.Comments = document.LimitComments(m.comments)
+		info.CommentCount = len(m.comments)
+		info.CommentsUnread = m.isUnread
 	}
 	return err
 }
@@ -142,7 +145,9 @@ func (e *engine) prepareMarkup(o *openFile, number int, wantsComments bool) ([]d
 		if isWasmTrap(err) {
 			return nil, err
 		} else if err == nil { // the old document is freed with the instance
-			o.doc, o.form, o.isCompleted = doc.Document, "", true
+			o.doc = doc.Document
+			o.form = ""
+			o.isCompleted = true
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(m.comments), func(c document.Comment) bool { return c.Page != number }), nil
@@ -169,7 +174,8 @@ func (o *openFile) surveyMarkup(number int) (hasMarkup, lacksAppearance bool, er
 				got, err := o.pdfium.FPDFAnnot_HasKey(&requests.FPDFAnnot_HasKey{Annotation: a, Key: key})
 				return err == nil && got.HasKey
 			}
-			hasMarkup, lacksAppearance = true, !has("AP") || has(annotate.GeneratedKey)
+			hasMarkup = true
+			lacksAppearance = !has("AP") || has(annotate.GeneratedKey)
 			return nil
 		})
 		if isWasmTrap(err) {
@@ -223,7 +229,8 @@ func (e *engine) comparePages(req request, number int, ofCopy annotate.CopyPage)
 	const longSidePixels = 1200
 	var images [2]*image.Gray
 	var visible *structs.FPDF_FS_RECTF
-	region, scale := renderRegion{withoutAnnotations: true}, 0.0
+	region := renderRegion{withoutAnnotations: true}
+	scale := 0.0
 	for i, path := range []string{req.File, req.AnnotatedFile} {
 		err := e.withOpenFile(path, func(o *openFile) (err error) {
 			n := []int{number, ofCopy.Number}[i]
@@ -239,7 +246,8 @@ func (e *engine) comparePages(req request, number int, ofCopy annotate.CopyPage)
 				scale = longSidePixels / float64(max(size.W, size.H))
 				region.rect = document.Rect{W: pixels(size.W), H: pixels(size.H)}
 			}
-			region.pageW, region.pageH = pixels(size.W), pixels(size.H)
+			region.pageW = pixels(size.W)
+			region.pageH = pixels(size.H)
 			images[i], err = o.renderGray(region)
 			return err
 		})

@@ -41,7 +41,8 @@ func TestNoteTypedInFirefoxHasItsLetters(t *testing.T) { // [H22e]
 			t.Errorf("%s has %q and %+v", file, got.String(), got.Comments)
 		}
 		query, _ := text.ParseQuery(want)
-		if hits := pageTextOf(t, p, file).PageText(1).Find(query, 1); len(hits) != 1 || math.Hypot(hits[0].Boxes[0][0]-42, hits[0].Boxes[0][1]-182) > 4 {
+		hits := pageTextOf(t, p, file).PageText(1).Find(query, 1)
+		if len(hits) != 1 || math.Hypot(hits[0].Boxes[0][0]-42, hits[0].Boxes[0][1]-182) > 4 {
 			t.Errorf("%s: the note is not in its box: %+v", file, hits)
 		}
 		if got := colourAt(img, 100, 180); got != "white" {
@@ -58,7 +59,8 @@ func TestCommentsAreListedAndFound(t *testing.T) { // [H22e]
 	for _, c := range info.Comments {
 		got = append(got, c.Author+": "+c.Text)
 	}
-	if want := []string{"Sở Tài chính: Không thống nhất mức 20 tỷ", ": Đề nghị bỏ điều này", ": thêm: kể từ ngày ký"}; err != nil || !slices.Equal(got, want) {
+	want := []string{"Sở Tài chính: Không thống nhất mức 20 tỷ", ": Đề nghị bỏ điều này", ": thêm: kể từ ngày ký"}
+	if err != nil || !slices.Equal(got, want) {
 		t.Errorf("got %q, %v", got, err)
 	}
 	page := pageTextOf(t, p, file)
@@ -104,7 +106,8 @@ func TestMarksWithoutAnAppearanceAreDrawn(t *testing.T) {
 		t.Error("on a rotated page, the rectangle is elsewhere")
 	}
 	long := strings.Repeat("mot hai ba bon ", 12) + "het"
-	if got := pageTextOf(t, p, markedPage(t, "", "/FreeText/Rect[20 200 150 215]/Contents("+long+")")); !strings.Contains(got.String(), "het") {
+	got := pageTextOf(t, p, markedPage(t, "", "/FreeText/Rect[20 200 150 215]/Contents("+long+")"))
+	if !strings.Contains(got.String(), "het") {
 		t.Errorf("a note that is longer than its box was cut: %q", got.String())
 	}
 }
@@ -122,12 +125,14 @@ func TestOwnExportSurvivesTheRoundTrip(t *testing.T) { // [H22d]
 	p := newPool(t, nil)
 	at := func(x, y float64) ink.Point { return ink.Point{X: x, Y: y} }
 	note, label := textNote(t), textNote(t)
-	note.AttachedTo, label.ID = "mark", annotate.CopyLabelID
+	note.AttachedTo = "mark"
+	label.ID = annotate.CopyLabelID
 	strokes := append(strokesForEveryTool(t), note, newStroke(t, "margin", ink.Line, false, at(310, 20), at(390, 40)),
 		newStroke(t, "across", ink.Line, false, at(20, 200), at(40, 300)), newStroke(t, "blank", ink.Rect, false, at(20, 460), at(90, 500)))
 	var want []ink.Stroke
 	for _, s := range strokes {
-		s.Author, s.At = "", 0
+		s.Author = ""
+		s.At = 0
 		want = append(want, s.Stroke)
 	}
 	for name, page := range pageGeometries {
@@ -161,7 +166,8 @@ func TestMarksOfOtherProgramsBecomeStrokes(t *testing.T) { // [H22d]
 	got := importMarks(t, p, markedPage(t, "", own), annotated)
 	want := []string{"text_highlight 0 (28,35)", "note 0 (406,35) Qua cao", "note 0 (406,66) Xem lai", "highlighter 3 (44,193)",
 		"pen 1 (50,300)", "pen 1 (60,300)", "line 2 (100,350)", "note 3 (200,280) Dong y"}
-	if diff := cmp.Diff(want, describeStrokes(got.Strokes)); diff != "" || got.Skipped != 1 || got.Strokes[1].AttachedTo != got.Strokes[0].ID {
+	diff := cmp.Diff(want, describeStrokes(got.Strokes))
+	if diff != "" || got.Skipped != 1 || got.Strokes[1].AttachedTo != got.Strokes[0].ID {
 		t.Errorf("%d skipped: %s", got.Skipped, diff)
 	}
 	if again := importMarks(t, p, markedPage(t, "", own), annotated); !cmp.Equal(got, again) {
@@ -178,7 +184,9 @@ func TestMarksOfOtherProgramsBecomeStrokes(t *testing.T) { // [H22d]
 }
 
 func TestOwnNoteThatAnotherProgramHasEditedKeepsTheEdit(t *testing.T) {
-	p, original, note := newPool(t, nil), "../signature/testdata/signed-at-1830.pdf", textNote(t) // signed, so the copy is not compressed
+	p := newPool(t, nil)
+	original := "../signature/testdata/signed-at-1830.pdf"
+	note := textNote(t) // signed, so the copy is not compressed
 	note.Text = "AAAA"
 	exported, err := os.ReadFile(exportStrokes(t, p, original, []annotate.Stroke{note}))
 	if err != nil {
@@ -207,7 +215,8 @@ func TestPackKeepsLinksByName(t *testing.T) { // [X3]
 }
 
 func TestFileStaysReadableIfItsMarkupEndsTheWorker(t *testing.T) { // [H22e]
-	p, file := stubPool(t, func(c *Config) { c.Workers = 1 }), stubFile(t, "markup-die")
+	p := stubPool(t, func(c *Config) { c.Workers = 1 })
+	file := stubFile(t, "markup-die")
 	if first, second := workerPID(t, p, file), workerPID(t, p, file); first != second {
 		t.Error("the markup was parsed again")
 	}
@@ -261,8 +270,10 @@ func TestImportedCommentsNeverCoverEachOther(t *testing.T) { // [H22d]
 
 func TestImportedCommentKeepsItsIDWhenItsNeighbourIsDeleted(t *testing.T) { // [H22d]
 	const first, second = "/Text/Rect[10 100 30 120]/Contents(dong y)/T(An)", "/Text/Rect[10 100 30 120]/Contents(dong y)/T(Binh)"
-	p, original := newPool(t, nil), markedPage(t, "")
-	before, after := importMarks(t, p, original, markedPage(t, "", first, second)), importMarks(t, p, original, markedPage(t, "", second))
+	p := newPool(t, nil)
+	original := markedPage(t, "")
+	before := importMarks(t, p, original, markedPage(t, "", first, second))
+	after := importMarks(t, p, original, markedPage(t, "", second))
 	if len(before.Strokes) != 2 || before.Strokes[1].ID != after.Strokes[0].ID {
 		t.Errorf("got %+v, and then %+v", before.Strokes, after.Strokes)
 	}

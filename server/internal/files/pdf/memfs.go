@@ -23,7 +23,8 @@ func (f memFS) Open(name string) (fs.File, error) {
 	for at, data := range f {
 		rest, below := strings.CutPrefix(at, name+"/")
 		if name == "." {
-			rest, below = at, true
+			rest = at
+			below = true
 		}
 		if !below {
 			continue

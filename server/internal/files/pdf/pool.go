@@ -317,7 +317,8 @@ func (p *Pool) startWorker(s *workerSlot) error {
 
 // setProcess assigns a process, or nil, to the slot.
 func (p *Pool) setProcess(s *workerSlot, process *workerProcess) {
-	s.process, s.file = process, ""
+	s.process = process
+	s.file = ""
 	p.mu.Lock()
 	s.processToKillOnClose = process
 	kill := p.closed && process != nil

@@ -71,7 +71,8 @@ func TestPoolHandlesFaultyWorkers(t *testing.T) {
 		t.Run(c.file, func(t *testing.T) {
 			t.Parallel()
 			p := stubPool(t, func(c *Config) { c.Workers = 1 })
-			before, timeout := workerPID(t, p, stubFile(t, "good")), p.config.Timeout
+			before := workerPID(t, p, stubFile(t, "good"))
+			timeout := p.config.Timeout
 			if c.code == document.CodeTimeout {
 				p.config.Timeout = time.Millisecond // only for the call that never returns, so that speed does not matter
 			}
@@ -90,7 +91,11 @@ func TestPoolEnforcesMemoryLimit(t *testing.T) {
 		t.Skip("the memory of another process is read on Linux only")
 	}
 	t.Parallel()
-	p := stubPool(t, func(c *Config) { c.Workers, c.MemoryLimitBytes, c.Timeout = 1, 16<<20, 2*time.Minute })
+	p := stubPool(t, func(c *Config) {
+		c.Workers = 1
+		c.MemoryLimitBytes = 16 << 20
+		c.Timeout = 2 * time.Minute
+	})
 	_, err := p.Inspect(testContext(t), "/eat")
 	wantCode(t, err, document.CodeNeedsTooMuchMemory)
 	workerPID(t, p, stubFile(t, "good"))
@@ -141,7 +146,8 @@ func hasBusySlot(p *Pool) bool {
 func TestPoolReusesWorkerForSameFile(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, nil)
-	a, b := workerPID(t, p, stubFile(t, "a")), workerPID(t, p, stubFile(t, "b"))
+	a := workerPID(t, p, stubFile(t, "a"))
+	b := workerPID(t, p, stubFile(t, "b"))
 	if a == b {
 		t.Error("two files share a worker while another is free")
 	}

@@ -49,7 +49,8 @@ func startWorkerProcess(command []string) (*workerProcess, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.stdin, p.stdout = in, bufio.NewReaderSize(out, 64<<10)
+	p.stdin = in
+	p.stdout = bufio.NewReaderSize(out, 64<<10)
 	if err := p.cmd.Start(); err != nil {
 		return nil, fmt.Errorf("start a PDF worker: %w", err)
 	}

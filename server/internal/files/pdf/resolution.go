@@ -94,7 +94,8 @@ func (o *openFile) imageDensity(object references.FPDF_PAGEOBJECT) (density floa
 		return 0, true, nil //nolint:nilerr // an unreadable image sets no limit
 	}
 	m := got.Matrix
-	width, height := math.Hypot(float64(m.A), float64(m.B)), math.Hypot(float64(m.C), float64(m.D))
+	width := math.Hypot(float64(m.A), float64(m.B))
+	height := math.Hypot(float64(m.C), float64(m.D))
 	if !(width > 0 && height > 0) {
 		return 0, true, nil
 	}

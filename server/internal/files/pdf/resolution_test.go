@@ -22,7 +22,8 @@ func surveyDrawingPDF(t testing.TB, width, height float64, parcels int) string {
 	var out strings.Builder
 	out.WriteString("0.37 w 0 0 0 RG\n")
 	for n := range parcels {
-		x, y := random.Float64()*(width-30), random.Float64()*(height-20)
+		x := random.Float64() * (width - 30)
+		y := random.Float64() * (height - 20)
 		fmt.Fprintf(&out, "%.2f %.2f m ", x, y)
 		for range 7 {
 			fmt.Fprintf(&out, "%.2f %.2f l ", x+random.Float64()*30, y+random.Float64()*20)
@@ -37,7 +38,8 @@ func surveyDrawingPDF(t testing.TB, width, height float64, parcels int) string {
 // test compares with the tiles.
 func TestHighResolutionTilesMatchWholePage(t *testing.T) {
 	t.Parallel()
-	p, file := newPool(t, nil), surveyDrawingPDF(t, a0Width, 60, 400)
+	p := newPool(t, nil)
+	file := surveyDrawingPDF(t, a0Width, 60, 400)
 	for _, width := range []int{12_800, 25_600} {
 		picture, whole := drawPage(t, p, file, 1, width)
 		if picture.Width != width {
@@ -128,13 +130,15 @@ func TestScanResolutionLimit(t *testing.T) {
 // BenchmarkDrawingTile renders tiles of a dense A0 drawing at several zoom levels. It reports each time as a ratio to
 // the time for the lowest zoom level.
 func BenchmarkDrawingTile(b *testing.B) {
-	p, file := newPool(b, func(c *Config) { c.Workers = 1 }), surveyDrawingPDF(b, a0Width, a0Height, 20_000)
+	p := newPool(b, func(c *Config) { c.Workers = 1 })
+	file := surveyDrawingPDF(b, a0Width, a0Height, 20_000)
 	per := func(width, tiles int) time.Duration {
 		w, h := document.PixelSize(document.Size{W: a0Width, H: a0Height}, width)
 		began := time.Now()
 		for n := range tiles {
 			x, y := w*(n%5+1)/7, h*(n%3+1)/5
-			if _, err := p.Draw(b.Context(), file, 1, width, document.Rect{X: x, Y: y, W: document.TileSize, H: document.TileSize}); err != nil {
+			_, err := p.Draw(b.Context(), file, 1, width, document.Rect{X: x, Y: y, W: document.TileSize, H: document.TileSize})
+			if err != nil {
 				b.Fatal(err)
 			}
 		}

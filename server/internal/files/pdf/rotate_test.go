@@ -33,7 +33,8 @@ func TestRotate(t *testing.T) {
 		return out, info
 	}
 	one, info := turn(file, []int{2}, 90)
-	if s := info.PageSizes; s[0] != before.PageSizes[0] || s[1].W != before.PageSizes[1].H || s[1].H != before.PageSizes[1].W || s[2] != before.PageSizes[2] {
+	s := info.PageSizes
+	if s[0] != before.PageSizes[0] || s[1].W != before.PageSizes[1].H || s[1].H != before.PageSizes[1].W || s[2] != before.PageSizes[2] {
 		t.Errorf("after rotating page 2: %v, before: %v", s, before.PageSizes)
 	}
 	words, err := p.Text(testContext(t), one, 2)
@@ -86,7 +87,8 @@ func TestRotateKeepsSignedBytes(t *testing.T) {
 func TestRotateRefusesInvalidInput(t *testing.T) {
 	p := newPool(t, nil)
 	out := filepath.Join(t.TempDir(), "turned.pdf")
-	if err := p.Rotate(testContext(t), textPDF(t, 2), out, []int{3}, 90); !errors.Is(err, &document.Refusal{Code: document.CodeNoSuchPage}) {
+	err := p.Rotate(testContext(t), textPDF(t, 2), out, []int{3}, 90)
+	if !errors.Is(err, &document.Refusal{Code: document.CodeNoSuchPage}) {
 		t.Error(err)
 	}
 	if err := p.Rotate(testContext(t), writeTempFile(t, "x.pdf", []byte("no PDF")), out, nil, 90); err == nil {

@@ -32,7 +32,8 @@ func TestTextOfRealWorldSamples(t *testing.T) {
 		if !ok {
 			t.Fatal(c.phrase)
 		}
-		times, all := 0, ""
+		times := 0
+		all := ""
 		for page := 1; page <= c.pages; page++ {
 			read := readText(t, p, filepath.Join("..", "..", "..", "tools", "compare", "samples", c.file+".pdf"), page)
 			times += len(q.Find(read.WordTexts(), 100))

@@ -57,7 +57,8 @@ func (s *contentSurvey) add(object references.FPDF_PAGEOBJECT, scale float64, de
 	switch kind.Type {
 	case enums.FPDF_PAGEOBJ_TEXT:
 		mode, err := pdfium.FPDFTextObj_GetTextRenderMode(&requests.FPDFTextObj_GetTextRenderMode{PageObject: object})
-		if s.texts++; err == nil && mode.TextRenderMode == enums.FPDF_TEXTRENDERMODE_INVISIBLE {
+		s.texts++
+		if err == nil && mode.TextRenderMode == enums.FPDF_TEXTRENDERMODE_INVISIBLE {
 			s.invisibleTexts++
 		}
 		return err

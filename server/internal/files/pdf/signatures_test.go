@@ -15,7 +15,8 @@ import (
 // Inspect returns the signers with their certificates.
 func TestSignatures(t *testing.T) {
 	root := signaturetest.NewCA(t, "CA của tỉnh")
-	an, clerk := root.Issue(t, "Nguye\u0302\u0303n Văn A\n", "UBND", 2024, 2029), root.Issue(t, "Văn thư", "", 2024, 2029)
+	an := root.Issue(t, "Nguye\u0302\u0303n Văn A\n", "UBND", 2024, 2029)
+	clerk := root.Issue(t, "Văn thư", "", 2024, 2029)
 	at := time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC)
 	paper := signaturetest.New(t, "To trinh")
 	paper.Sign(an, at)
@@ -30,7 +31,8 @@ func TestSignatures(t *testing.T) {
 		{State: document.SignatureChanged, SignerName: "Nguyễn Văn A", SignerUnit: "UBND", Issuer: "CA của tỉnh", SignedAt: at, Certificates: [][]byte{an.Certificate.Raw}},
 		{State: document.SignatureIntact, SignerName: "Văn thư", Issuer: "CA của tỉnh", SignedAt: at.Add(time.Hour), Certificates: [][]byte{clerk.Certificate.Raw}},
 	}
-	if diff := cmp.Diff(want, info.Signatures, cmpopts.IgnoreFields(document.Signature{}, "ValidFrom", "ValidUntil", "SignedBytes")); diff != "" {
+	diff := cmp.Diff(want, info.Signatures, cmpopts.IgnoreFields(document.Signature{}, "ValidFrom", "ValidUntil", "SignedBytes"))
+	if diff != "" {
 		t.Error(diff)
 	}
 	if info, err = p.Inspect(testContext(t), textPDF(t, 1)); err != nil || info.Signatures != nil {

@@ -130,8 +130,10 @@ func drawnPixelBounds(img image.Image) image.Rectangle {
 func checkBoxMatchesPixels(t *testing.T, box document.Box, ink image.Rectangle) {
 	t.Helper()
 	const slack = 8 // a loose bounding box has the full height of the font
-	left, top := float64(ink.Min.X)-float64(box.X), float64(ink.Min.Y)-float64(box.Y)
-	right, bottom := float64(box.X+box.W)-float64(ink.Max.X), float64(box.Y+box.H)-float64(ink.Max.Y)
+	left := float64(ink.Min.X) - float64(box.X)
+	top := float64(ink.Min.Y) - float64(box.Y)
+	right := float64(box.X+box.W) - float64(ink.Max.X)
+	bottom := float64(box.Y+box.H) - float64(ink.Max.Y)
 	for _, d := range []float64{left, top, right, bottom} {
 		if d < -1.5 || d > slack {
 			t.Fatalf("box %+v, ink %v", box, ink)
@@ -159,7 +161,8 @@ func FuzzLayOut(f *testing.F) {
 	f.Fuzz(func(t *testing.T, data []byte, step uint8) {
 		var glyphs []glyph
 		for i := 0; i+4 < len(data); i += 5 {
-			x, y := float64(data[i])*float64(step), float64(data[i+1])
+			x := float64(data[i]) * float64(step)
+			y := float64(data[i+1])
 			glyphs = append(glyphs, glyph{
 				char: rune(data[i+2]) + 'a', direction: int(data[i+3] & 3), spaceBefore: data[i+3]&4 != 0, inferredSpace: data[i+3]&8 != 0,
 				box: rect{x, y, x + float64(data[i+4]&15), y + float64(data[i+4]>>4)}, pdfiumCharIndex: i / 5, spaceX: x - 1, spaceY: y + 1, fromAnnotation: data[i+2]&64 != 0,

@@ -203,13 +203,16 @@ func subsetFont(data []byte, used map[uint16]bool) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	head, loca, glyf := tables["head"], tables["loca"], tables["glyf"]
+	head := tables["head"]
+	loca := tables["loca"]
+	glyf := tables["glyf"]
 	if len(head) < 54 || len(loca) < 4 || binary.BigEndian.Uint16(head[50:]) != 1 {
 		return nil, errUnsupportedFont // the bundled fonts use long offsets
 	}
 	count := len(loca)/4 - 1
 	outline := func(g int) []byte {
-		from, to := binary.BigEndian.Uint32(loca[4*g:]), binary.BigEndian.Uint32(loca[4*g+4:])
+		from := binary.BigEndian.Uint32(loca[4*g:])
+		to := binary.BigEndian.Uint32(loca[4*g+4:])
 		if from > to || int(to) > len(glyf) {
 			return nil
 		}
@@ -243,7 +246,8 @@ func subsetFont(data []byte, used map[uint16]bool) ([]byte, error) {
 			}
 		}
 	}
-	tables["glyf"], tables["loca"] = outlines, binary.BigEndian.AppendUint32(offsets, uint32(len(outlines))) //nolint:gosec // as above
+	tables["glyf"] = outlines
+	tables["loca"] = binary.BigEndian.AppendUint32(offsets, uint32(len(outlines))) //nolint:gosec // as above
 	return assembleFont(tables), nil
 }
 
@@ -257,7 +261,8 @@ func parseTables(data []byte) (map[string][]byte, error) {
 		if offset+16 > len(data) {
 			return nil, errUnsupportedFont
 		}
-		from, size := int(binary.BigEndian.Uint32(data[offset+8:])), int(binary.BigEndian.Uint32(data[offset+12:]))
+		from := int(binary.BigEndian.Uint32(data[offset+8:]))
+		size := int(binary.BigEndian.Uint32(data[offset+12:]))
 		if from < 0 || size < 0 || from+size > len(data) {
 			return nil, errUnsupportedFont
 		}

@@ -70,7 +70,8 @@ func (c *copier) withoutActions(a types.Dict) types.Dict {
 
 // link keeps a link's target if that is a page or a URI. A name becomes its page, because two documents may use one name.
 func (c *copier) link(a types.Dict) types.Dict {
-	out, action := pick(a, "Subtype", "Rect", "Border", "BS", "C", "AP", "F"), c.dict(a["A"])
+	out := pick(a, "Subtype", "Rect", "Border", "BS", "C", "AP", "F")
+	action := c.dict(a["A"])
 	target := a["Dest"]
 	switch action["S"] {
 	case types.Name("URI"):
@@ -93,7 +94,8 @@ func (c *copier) destination(target types.Object) types.Array {
 			maps.Copy(c.namedDestinations, c.dict(catalog["Dests"]))
 			c.addNameTree(c.dict(catalog["Names"])["Dests"], map[types.IndirectRef]bool{})
 		}
-		if target = c.namedDestinations[name]; c.dict(target) != nil {
+		target = c.namedDestinations[name]
+		if c.dict(target) != nil {
 			target = c.dict(target)["D"]
 		}
 	}
@@ -151,7 +153,8 @@ func (c *copier) footer(number int, attrs *model.InheritedPageAttrs) (types.Dict
 	glyphs, ems := c.font.Encode(c.part.Footer + fmt.Sprintf(footerPageFormat, number, c.ctx.PageCount))
 	scale := max(1, max(pageWidth, pageHeight)/heightOfA4) // a larger page is shrunk when it is printed
 	size := max(1, min(fontSize*scale, (pageWidth-2*margin)/ems))
-	x, y := (pageWidth-ems*size)/2, pageHeight-baseline*scale
+	x := (pageWidth - ems*size) / 2
+	y := pageHeight - baseline*scale
 	toUserSpace := func(x, y float64) (float64, float64) { return m[0]*x + m[2]*y + m[4], m[1]*x + m[3]*y + m[5] }
 	x0, y0 := toUserSpace(x-1, y-1.2*size)
 	x1, y1 := toUserSpace(x+ems*size+1, y+0.4*size)

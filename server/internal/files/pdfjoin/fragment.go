@@ -106,7 +106,8 @@ func (c *copier) read(src io.ReadSeeker, pages int) (f Fragment, err error) {
 	f.Pages = c.ctx.PageCount
 	catalog, err := c.ctx.Catalog()
 	layers := c.dict(catalog["OCProperties"])
-	f.Layers, f.HiddenLayers = c.queueAll(layers["OCGs"]), c.queueAll(c.dict(layers["D"])["OFF"])
+	f.Layers = c.queueAll(layers["OCGs"])
+	f.HiddenLayers = c.queueAll(c.dict(layers["D"])["OFF"])
 	if c.dict(layers["D"])["BaseState"] == types.Name("OFF") {
 		shown := c.queueAll(c.dict(layers["D"])["ON"])
 		f.HiddenLayers = slices.DeleteFunc(slices.Clone(f.Layers), func(n int) bool { return slices.Contains(shown, n) })
@@ -180,7 +181,8 @@ func (c *copier) renumberReference(ref types.IndirectRef) types.Object {
 			return nil // it would bring along all that was omitted
 		}
 		number = c.part.FirstObject + len(c.queue)
-		c.newNumbers[ref.ObjectNumber.Value()], c.queue = number, append(c.queue, target)
+		c.newNumbers[ref.ObjectNumber.Value()] = number
+		c.queue = append(c.queue, target)
 	}
 	return *types.NewIndirectRef(number, 0)
 }

@@ -63,7 +63,8 @@ func (j *Writer) Add(f Fragment, objects io.Reader) (Section, error) {
 	for _, offset := range f.Offsets {
 		j.offsets = append(j.offsets, j.size+offset)
 	}
-	j.layers, j.hiddenLayers = append(j.layers, f.Layers...), append(j.hiddenLayers, f.HiddenLayers...)
+	j.layers = append(j.layers, f.Layers...)
+	j.hiddenLayers = append(j.hiddenLayers, f.HiddenLayers...)
 	n, err := io.Copy(j.out, objects)
 	j.size += n
 	return section, err
@@ -101,7 +102,8 @@ func (j *Writer) Finish(title string, sections []Section, bookmarks []Bookmark) 
 func (j *Writer) writeOutline(bookmarks []Bookmark) (root int) {
 	root = j.NextObject()
 	// Node 0 is the root, and node n is bookmark n-1.
-	entries, children := make([]string, len(bookmarks)+1), make([][]int, len(bookmarks)+1)
+	entries := make([]string, len(bookmarks)+1)
+	children := make([][]int, len(bookmarks)+1)
 	entries[0] = "/Type/Outlines"
 	path := []int{0}
 	for i, b := range bookmarks {
@@ -113,7 +115,8 @@ func (j *Writer) writeOutline(bookmarks []Bookmark) (root int) {
 			entries[previous] += fmt.Sprintf("/Next %d 0 R", root+node)
 			entries[node] += fmt.Sprintf("/Prev %d 0 R", root+previous)
 		}
-		children[parent], path = append(children[parent], node), append(path, node)
+		children[parent] = append(children[parent], node)
+		path = append(path, node)
 	}
 	j.offsets = append(j.offsets, make([]int64, len(entries))...)
 	for node, entry := range entries {

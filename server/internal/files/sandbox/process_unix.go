@@ -15,7 +15,8 @@ const watchdogScript = `exec 3<&0; { read _ <&3; kill -9 0; } >/dev/null 2>&1 & 
 // useProcessGroup makes all processes of cmd exit when cmd is killed or the server exits. Killing only LibreOffice's
 // launcher would leave the main process running.
 func useProcessGroup(cmd *exec.Cmd) error {
-	cmd.Path, cmd.Args = "/bin/sh", append([]string{"/bin/sh", "-c", watchdogScript, "sh"}, cmd.Args...)
+	cmd.Path = "/bin/sh"
+	cmd.Args = append([]string{"/bin/sh", "-c", watchdogScript, "sh"}, cmd.Args...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 	_, err := cmd.StdinPipe() // never written; stays open until the command exits
@@ -25,7 +26,8 @@ func useProcessGroup(cmd *exec.Cmd) error {
 // RunAtLowPriority runs a command from Command with only the CPU time that other processes leave.
 func RunAtLowPriority(cmd *exec.Cmd) error {
 	if path, err := exec.LookPath("nice"); err == nil {
-		cmd.Path, cmd.Args = path, append([]string{path, "-n", "19"}, cmd.Args...)
+		cmd.Path = path
+		cmd.Args = append([]string{path, "-n", "19"}, cmd.Args...)
 	}
 	return cmd.Run()
 }

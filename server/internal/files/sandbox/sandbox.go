@@ -119,7 +119,8 @@ func ResourceLimits(options ...string) []string {
 // exits.
 func Command(ctx context.Context, dir string, command []string, env ...string) (*exec.Cmd, error) {
 	cmd := exec.CommandContext(ctx, command[0], command[1:]...) //nolint:gosec // system programs and file names chosen by the server
-	cmd.Dir, cmd.Env = dir, Environment(dir, env...)
+	cmd.Dir = dir
+	cmd.Env = Environment(dir, env...)
 	cmd.WaitDelay = 5 * time.Second
 	return cmd, useProcessGroup(cmd)
 }

@@ -15,7 +15,8 @@ func TestDataFolderBelowASystemFolderIsHidden(t *testing.T) {
 	if _, err := Confine(t.TempDir(), "reading", Required, log); err != nil {
 		t.Skip("bubblewrap does not work here")
 	}
-	system, original := t.TempDir(), systemPaths
+	system := t.TempDir()
+	original := systemPaths
 	systemPaths = append(slices.Clone(original), system)
 	t.Cleanup(func() { systemPaths = original })
 	dir := filepath.Join(system, "data", "cache", "office")

@@ -49,7 +49,8 @@ type Added struct {
 func VerifyAdded(file io.ReaderAt, knownSize, size int64, renderer Renderer) (out []Added, err error) {
 	defer func() {
 		if v := recover(); v != nil {
-			out, err = nil, fmt.Errorf("signatures: %v", v)
+			out = nil
+			err = fmt.Errorf("signatures: %v", v)
 		}
 	}()
 	current, all, err := verifyContent(file, size)

@@ -56,7 +56,8 @@ func (s *foundSignature) setSigner(c *signerCert, at time.Time) {
 		s.SignerUnit = ""
 	}
 	s.Issuer = firstNonEmptyName(c.Issuer.CommonName, c.Issuer.Organization, c.Issuer.OrganizationalUnit)
-	s.ValidFrom, s.ValidUntil = c.NotBefore, c.NotAfter
+	s.ValidFrom = c.NotBefore
+	s.ValidUntil = c.NotAfter
 }
 
 // chain returns the signer's certificate and the embedded certificates of intermediate CAs, as far as they fit in
@@ -67,7 +68,8 @@ func (c *signerCert) chain() (out [][]byte) {
 		if i > 0 && (!one.IsCA || bytes.Equal(one.RawSubject, one.RawIssuer)) {
 			continue
 		}
-		if size += len(one.Raw); size > document.MaxChainBytes {
+		size += len(one.Raw)
+		if size > document.MaxChainBytes {
 			break
 		}
 		out = append(out, one.Raw)

@@ -39,9 +39,12 @@ func newCertifiedForm(t *testing.T, by *signaturetest.Signer) *signaturetest.PDF
 		formFont:   helvetica,
 		picture:    emptyForm,
 	})
-	p.OtherFields, p.FormEntries, p.SignatureEntries = "6 0 R 7 0 R", "/DR<</Font<</Body 8 0 R>>>>", certification
+	p.OtherFields = "6 0 R 7 0 R"
+	p.FormEntries = "/DR<</Font<</Body 8 0 R>>>>"
+	p.SignatureEntries = certification
 	p.Sign(by, signedAt)
-	p.FormEntries, p.SignatureEntries = strings.Replace(iTextDefaults, "/Font<<", "/Font<</Body 8 0 R", 1), ""
+	p.FormEntries = strings.Replace(iTextDefaults, "/Font<<", "/Font<</Body 8 0 R", 1)
+	p.SignatureEntries = ""
 	return p
 }
 
@@ -145,7 +148,8 @@ func TestFormDefaultsCountWhenAFieldUsesThem(t *testing.T) {
 	} {
 		p := signaturetest.New(t, "To trinh")
 		p.AppendUpdate(map[int]string{textField: "<</Type/Annot/Subtype/Widget/FT/Tx/T(amount)/V(100)/Rect[72 600 200 620]>>"})
-		p.OtherFields, p.FormEntries = "6 0 R", iTextDefaults
+		p.OtherFields = "6 0 R"
+		p.FormEntries = iTextDefaults
 		p.Sign(an, signedAt)
 		p.FormEntries = entries
 		p.Sign(an, signedAt)

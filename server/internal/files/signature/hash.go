@@ -98,7 +98,8 @@ func (w *objectHasher) usedFormDefaults(form types.Dict) types.Dict {
 		out["DA"] = form["DA"]
 		w.recordFonts(form["DA"])
 	}
-	all, used := w.resolveDict(w.resolveDict(form["DR"])["Font"]), types.Dict{}
+	all := w.resolveDict(w.resolveDict(form["DR"])["Font"])
+	used := types.Dict{}
 	for name := range w.usedFonts {
 		used[name] = all[name]
 	}

@@ -208,7 +208,8 @@ func compareRevisions(file io.ReaderAt, size int64, last *revision, all []*found
 		if i > 0 && i == len(ends) && ends[i-1] == size {
 			break
 		}
-		current, err := last, error(nil)
+		current := last
+		err := error(nil)
 		if end != size {
 			current, err = openRevision(file, end)
 		}
@@ -224,10 +225,12 @@ func compareRevisions(file io.ReaderAt, size int64, last *revision, all []*found
 				changed = ends[i-1]
 			}
 		}
-		previous, signedFieldsAt[end] = current, current.signedFields()
+		previous = current
+		signedFieldsAt[end] = current.signedFields()
 	}
 	return func(s *foundSignature) document.SignatureState {
-		switch s.coveredFields = signedFieldsAt[s.signedRangeEnd]; {
+		s.coveredFields = signedFieldsAt[s.signedRangeEnd]
+		switch {
 		case s.fieldObjectNumber == noField:
 			return document.SignatureChanged // a later update removed the signature from the form
 		case !s.coveredFields[s.fieldObjectNumber]:

@@ -87,7 +87,8 @@ func TestVariantsOfRSASignatures(t *testing.T) {
 		if got := formatStates(verifyFile(t, bytes.Replace(p.Bytes(), []byte("To trinh"), []byte("Ta trinh"), 1))); got == "intact" {
 			t.Errorf("%s, with other signed bytes: %s", name, got)
 		}
-		if p.SetText("Ta trinh"); c.valid && formatStates(verifyFile(t, p.Bytes())) != "changed" {
+		p.SetText("Ta trinh")
+		if c.valid && formatStates(verifyFile(t, p.Bytes())) != "changed" {
 			t.Errorf("%s: an appended change was not found", name)
 		}
 	}

@@ -36,7 +36,8 @@ var noDeadline = context.Background()
 func Verify(file io.ReaderAt, size int64, renderer Renderer) (out []document.Signature, err error) {
 	defer func() {
 		if v := recover(); v != nil {
-			out, err = nil, fmt.Errorf("signatures: %v", v)
+			out = nil
+			err = fmt.Errorf("signatures: %v", v)
 		}
 	}()
 	current, all, err := verifyContent(file, size)
@@ -106,7 +107,8 @@ func (r *revision) findSignatures(file io.ReaderAt, size int64) []*foundSignatur
 	}
 	if len(out) == 0 { // a program that stamps a file may drop the form and keep the signature objects
 		for number := range r.ctx.Table {
-			if d := r.resolveDict(*types.NewIndirectRef(number, 0)); d["ByteRange"] != nil && d["Contents"] != nil && !r.grantsUsageRights(d) {
+			d := r.resolveDict(*types.NewIndirectRef(number, 0))
+			if d["ByteRange"] != nil && d["Contents"] != nil && !r.grantsUsageRights(d) {
 				add(noField, d)
 			}
 		}
@@ -227,10 +229,12 @@ func (s *foundSignature) verify(file io.ReaderAt, ctx *model.Context, value type
 		err := sign.ValidatePKCS7Signatures(noDeadline, file, value, false, false, true, 0, x509.NewCertPool(), &found, ctx)
 		if err == nil && len(found.Details.Signers) == 1 {
 			evidence := found.Details.Signers[0].Evidence
-			s.State, authentic = signatureStateFromValidation(evidence), evidence.SignatureAuthenticated == model.True
+			s.State = signatureStateFromValidation(evidence)
+			authentic = evidence.SignatureAuthenticated == model.True
 		}
 		if (!authentic || s.State == document.SignatureUnchecked) && presetState == "" && c != nil && isValidRSAVariant(file, value, c) {
-			s.State, authentic = document.SignatureIntact, true
+			s.State = document.SignatureIntact
+			authentic = true
 		}
 	}
 	if presetState != "" {

@@ -104,7 +104,8 @@ func TestEmbeddedIssuerLeadsToTheRoot(t *testing.T) {
 
 func TestChangesAfterSigning(t *testing.T) {
 	root := signaturetest.NewCA(t, "CA")
-	an, binh := root.Issue(t, "An", "", 2024, 2029), root.Issue(t, "Bình", "", 2024, 2029)
+	an := root.Issue(t, "An", "", 2024, 2029)
+	binh := root.Issue(t, "Bình", "", 2024, 2029)
 	for _, c := range []struct {
 		name, want string
 		do         func(p *signaturetest.PDF)

@@ -40,7 +40,8 @@ func (r *revision) addDocumentTimestamps(file io.ReaderAt, size int64, all []*fo
 		t := document.Timestamp{OfDocument: true, Invalid: true}
 		if _, state := checkByteRange(file, size, f.value); state == "" {
 			token, err := tsa.Verify(stringBytes(f.value["Contents"]), signedBytes(file, start, gapEnd, end))
-			t.Token, t.Invalid = token, err != nil
+			t.Token = token
+			t.Invalid = err != nil
 		}
 		timestamps = append(timestamps, found{t, start, end})
 	}

@@ -54,7 +54,9 @@ func withDocumentTimestamp(t *testing.T, file []byte, token func(data []byte) []
 
 func TestExpiryAndRevocationAreJudgedAtTheCertifiedTime(t *testing.T) { // [H19b]
 	year := func(y int) time.Time { return time.Date(y, 6, 1, 0, 0, 0, 0, time.UTC) }
-	signer, authority, unknown := signtest.NewUntil("An", signtest.ECDSA(), 2026), signtest.NewTimestampAuthority(), signtest.NewTimestampAuthority()
+	signer := signtest.NewUntil("An", signtest.ECDSA(), 2026)
+	authority := signtest.NewTimestampAuthority()
+	unknown := signtest.NewTimestampAuthority()
 	by := func(id signtest.Identity, y int) func([]byte) []byte {
 		return func(data []byte) []byte { return id.Timestamp(data, year(y)) }
 	}
@@ -91,7 +93,8 @@ func TestExpiryAndRevocationAreJudgedAtTheCertifiedTime(t *testing.T) { // [H19b
 			trusted = append(trusted, c.list)
 		}
 		all := verifyWithTrust(t, file, trusted...)
-		s, got := all[1], bytes.NewBufferString(fmt.Sprint(all[1].Time().Year()))
+		s := all[1]
+		got := bytes.NewBufferString(fmt.Sprint(all[1].Time().Year()))
 		for i, is := range []bool{s.IsCertified(), s.IsExpired(), s.Trusted, len(s.Timestamps) > 0 && s.Timestamps[0].Invalid} {
 			if is {
 				got.WriteString(" " + []string{"certified", "expired", "trusted", "invalid"}[i])

@@ -34,7 +34,8 @@ func (r *revision) markHiddenWords(renderer Renderer, all []*foundSignature) err
 	for _, w := range hiding {
 		for _, s := range all[:w.Signature] {
 			if s.SignedBytes > 0 && s.HiddenOnPage == 0 {
-				s.State, s.HiddenOnPage = document.SignatureChanged, w.Page
+				s.State = document.SignatureChanged
+				s.HiddenOnPage = w.Page
 			}
 		}
 	}

@@ -89,10 +89,12 @@ func anchors(a, b []rune, n int) (out [][2]int) {
 
 // longestAscending returns the longest subsequence whose second numbers ascend (patience sorting).
 func longestAscending(pairs [][2]int) [][2]int {
-	ends, previous := []int{-1}, make([]int, len(pairs)) // ends[n] is the last pair of the best subsequence of length n
+	ends := []int{-1}
+	previous := make([]int, len(pairs)) // ends[n] is the last pair of the best subsequence of length n
 	for i, p := range pairs {
 		n := sort.Search(len(ends)-1, func(k int) bool { return pairs[ends[k+1]][1] > p[1] })
-		if previous[i] = ends[n]; n+1 == len(ends) {
+		previous[i] = ends[n]
+		if n+1 == len(ends) {
 			ends = append(ends, i)
 		}
 		ends[n+1] = i
@@ -115,7 +117,9 @@ func joinNearby(hunks []hunk, newer []word) (out []hunk) {
 				gap > min(h.size(), last.size())/4 && slices.ContainsFunc(newer[last.b1:min(h.b0+1, len(newer))], word.isBoundary) {
 				break
 			}
-			h.a0, h.b0, out = last.a0, last.b0, out[:len(out)-1]
+			h.a0 = last.a0
+			h.b0 = last.b0
+			out = out[:len(out)-1]
 		}
 		out = append(out, h)
 	}
@@ -127,9 +131,13 @@ func joinNearby(hunks []hunk, newer []word) (out []hunk) {
 func slideToParagraphs(hunks []hunk, older, newer []word) {
 	limit := 0
 	for i, h := range hunks {
-		words, from, to := newer, h.b0, h.b1
+		words := newer
+		from := h.b0
+		to := h.b1
 		if from == to {
-			words, from, to = older, h.a0, h.a1
+			words = older
+			from = h.a0
+			to = h.a1
 		}
 		for n := 0; h.a0 == h.a1 || h.b0 == h.b1; n++ {
 			if words[from-n].startsParagraph {

@@ -39,7 +39,8 @@ func unchangedCells(hunks []hunk, older, newer []word) (tables [][]cellPair) {
 		for ; i < h.a0; i, j = i+1, j+1 {
 			a, b := older[i].span, newer[j].span
 			if len(table) > 0 && (b.article != table[0].newer.article || !b.isCell && b.box[2]-b.box[0] > maxCellWidth) {
-				tables, table = append(tables, table), nil
+				tables = append(tables, table)
+				table = nil
 			}
 			if n := len(a.words); older[i].startsSpan && newer[j].startsSpan && i+n <= h.a0 && a.text == b.text &&
 				(a.isValue || a.isCell && b.isCell) {
@@ -57,14 +58,16 @@ func (p cellPair) hasMoved(head, around []cellPair) bool {
 	var isResized, passesText, leavesText, joinsText bool
 	votes := 0 // the values that are above or below it in one version, less those that are in both
 	for _, o := range slices.Concat(head, around) {
-		was, is := side(p.older.box, o.older.box), side(p.newer.box, o.newer.box)
+		was := side(p.older.box, o.older.box)
+		is := side(p.newer.box, o.newer.box)
 		switch {
 		case o == p:
 		case o.isLabel:
 			isResized = isResized || !o.older.box.isAlignedWith(o.newer.box)
 			passesText = passesText || was*is < 0
 			if was != is {
-				leavesText, joinsText = leavesText || was == 0, joinsText || is == 0
+				leavesText = leavesText || was == 0
+				joinsText = joinsText || is == 0
 			}
 		case was == 0 && is == 0:
 			votes--
@@ -105,7 +108,8 @@ func splitRowLength(hunks []hunk, older, newer []word) int {
 	isValue := func(w word) bool { return w.span.isValue }
 	hasBreak := func(words []word) bool { return words[0].span.page != words[len(words)-1].span.page }
 	for n, h := range hunks[:min(len(hunks), maxHunks)] {
-		a, b := older[hunks[0].a0:h.a1], newer[hunks[0].b0:h.b1]
+		a := older[hunks[0].a0:h.a1]
+		b := newer[hunks[0].b0:h.b1]
 		if len(a) > maxRowWords || slices.ContainsFunc(older[h.a0:h.a1], isValue) || slices.ContainsFunc(newer[h.b0:h.b1], isValue) {
 			break
 		}

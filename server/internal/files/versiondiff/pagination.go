@@ -83,7 +83,8 @@ func isSetApart(s *span, all []*span, p outline.Page) bool {
 // takeRunningText removes the headers and footers that most pages have, and returns one copy of each.
 func takeRunningText(spans [][]*span, pages []outline.Page) (out []*span) {
 	isCandidate := func(s *span) bool { return isInMargin(s, pages[s.page-1]) && !s.isValue && hasLetter(s.text) }
-	counts, taken := map[string]int{}, map[string]bool{}
+	counts := map[string]int{}
+	taken := map[string]bool{}
 	for _, s := range slices.Concat(spans...) {
 		if isCandidate(s) {
 			counts[s.text]++
@@ -93,7 +94,9 @@ func takeRunningText(spans [][]*span, pages []outline.Page) (out []*span) {
 		spans[i] = slices.DeleteFunc(spans[i], func(s *span) bool {
 			isRunning := isCandidate(s) && counts[s.text] > max(len(pages)/2, 1)
 			if isRunning && !taken[s.text] {
-				out, taken[s.text], s.article = append(out, s), true, ""
+				out = append(out, s)
+				taken[s.text] = true
+				s.article = ""
 			}
 			return isRunning
 		})
@@ -118,7 +121,9 @@ var headValuePattern = regexp.MustCompile(`^(20\d\d(\D+20\d\d)?|\(\d\d?\)|\d\d? 
 // repeatedHeadLength returns the number of spans in the whole rows without figures with which both lists start.
 func repeatedHeadLength(earlier, page []*span) (length int) {
 	const minSpans, maxSpans = 3, 200
-	bottom, column, hasTitles := 0.0, 1, false
+	bottom := 0.0
+	column := 1
+	hasTitles := false
 	for i := range min(len(earlier), len(page)-1, maxSpans) {
 		s, next := page[i], page[i+1]
 		if s.text != earlier[i].text || !s.box.isAlignedWith(earlier[i].box) {
@@ -129,7 +134,8 @@ func repeatedHeadLength(earlier, page []*span) (length int) {
 		} else if s.isValue && !headValuePattern.MatchString(s.text) {
 			break
 		}
-		bottom, hasTitles = max(bottom, s.box[3]), hasTitles || s.isCell && hasLetter(s.text)
+		bottom = max(bottom, s.box[3])
+		hasTitles = hasTitles || s.isCell && hasLetter(s.text)
 		if hasTitles && i+1 >= minSpans && next.box[1] > bottom-1 && next.box[2] < s.box[0] {
 			length = i + 1
 		}

@@ -118,7 +118,10 @@ func TestChangesInRealTables(t *testing.T) {
 		{"unchanged", "", func(*table) {}},
 		{"other page breaks", "", func(t *table) { t.margin = 70 }},
 		{"narrow columns", "", func(t *table) { t.labelWidth = 100 }},
-		{"digit", "12.280>12.480", func(t *table) { t.rows[40][1], t.margin = "12.480", 70 }},
+		{"digit", "12.280>12.480", func(t *table) {
+			t.rows[40][1] = "12.480"
+			t.margin = 70
+		}},
 		{"digit in the next cell", "12.280 | 4>12.28 | 04", func(t *table) { t.rows[40][1], t.rows[40][2] = "12.28", "04" }},
 		{"emptied cell", "5>", func(t *table) { t.rows[50][2] = "" }},
 		{"value in the next cell", "5>5", func(t *table) { move(t.rows[50]) }},

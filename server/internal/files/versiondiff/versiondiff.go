@@ -24,7 +24,8 @@ const (
 func Compare(oldPages, newPages []outline.Page) protocol.Changes {
 	out := protocol.Changes{OldUnread: unreadPages(oldPages), NewUnread: unreadPages(newPages),
 		Recognized: slices.ContainsFunc(slices.Concat(oldPages, newPages), func(p outline.Page) bool { return p.Recognized })}
-	older, newer := wordsOf(oldPages), wordsOf(newPages)
+	older := wordsOf(oldPages)
+	newer := wordsOf(newPages)
 	if len(out.OldUnread) == len(oldPages) || len(out.NewUnread) == len(newPages) || len(older) == 0 || len(newer) == 0 {
 		return out
 	}
@@ -70,7 +71,8 @@ func readsTheSame(older, newer []word) bool {
 		for _, w := range words {
 			s := w.Text
 			if isLoose && !w.span.isValue {
-				if s = strings.TrimRight(text.LowerWithoutAccents(s), ".,:;"); !hasDigit(s) {
+				s = strings.TrimRight(text.LowerWithoutAccents(s), ".,:;")
+				if !hasDigit(s) {
 					s = strings.TrimFunc(s, func(r rune) bool { return !unicode.IsLetter(r) && r != '%' })
 				}
 			}
@@ -106,7 +108,9 @@ func splitAtPages(hunks []hunk, newer []word) (out []hunk) {
 }
 
 func describe(h hunk, older, newer []word) protocol.Change {
-	removed, added, at := older[h.a0:h.a1], newer[h.b0:h.b1], newer[min(h.b0, len(newer)-1)]
+	removed := older[h.a0:h.a1]
+	added := newer[h.b0:h.b1]
+	at := newer[min(h.b0, len(newer)-1)]
 	c := protocol.Change{Old: quote(removed, maxQuotedWords), New: quote(added, maxQuotedWords), Moved: h.isMove,
 		Minor:      !h.isMove && slices.EqualFunc(removed, added, differsOnlyInForm),
 		Recognized: isRecognized(removed...) || isRecognized(at, older[min(h.a0, len(older)-1)])}
@@ -116,11 +120,17 @@ func describe(h hunk, older, newer []word) protocol.Change {
 			at = newer[h.b0-1]
 			x = at.Box[2] + 1
 		}
-		c.Article, c.Page, c.Boxes = removed[0].span.article, at.span.page, [][4]float64{{x, at.Box[1], x + 1, at.Box[3]}}
-		c.Before, c.After = textBefore(older, h.a0), textAfter(older, h.a1)
+		c.Article = removed[0].span.article
+		c.Page = at.span.page
+		c.Boxes = [][4]float64{{x, at.Box[1], x + 1, at.Box[3]}}
+		c.Before = textBefore(older, h.a0)
+		c.After = textAfter(older, h.a1)
 		return c
 	}
-	c.Article, c.Page, c.Before, c.After = at.span.article, at.span.page, textBefore(newer, h.b0), textAfter(newer, h.b1)
+	c.Article = at.span.article
+	c.Page = at.span.page
+	c.Before = textBefore(newer, h.b0)
+	c.After = textAfter(newer, h.b1)
 	for _, w := range added {
 		if last := len(c.Boxes) - 1; last >= 0 && box(w.Box).isLevelWith(c.Boxes[last]) {
 			c.Boxes[last] = box(w.Box).union(c.Boxes[last])

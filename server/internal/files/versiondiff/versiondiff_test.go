@@ -23,9 +23,11 @@ func pagesOf(content string) (out []outline.Page) {
 				y = 30
 			}
 			for column, cell := range strings.Split(strings.TrimPrefix(row, "^"), "\t") {
-				l, x := protocol.TextLine{}, float64(85+100*column)
+				l := protocol.TextLine{}
+				x := float64(85 + 100*column)
 				for w := range strings.FieldsSeq(cell) {
-					l.Words, x = append(l.Words, protocol.TextWord{Text: w, Box: [4]float64{x, y, x + 20, y + 15}}), x+23
+					l.Words = append(l.Words, protocol.TextWord{Text: w, Box: [4]float64{x, y, x + 20, y + 15}})
+					x = x + 23
 				}
 				p.Lines = append(p.Lines, l)
 			}
@@ -79,9 +81,11 @@ func TestChangeHasItsPlaceAndContext(t *testing.T) {
 }
 
 func TestScans(t *testing.T) {
-	typed, scan := pagesOf("Chi đầu tư phát triển là 920 tỷ"), pagesOf("Chỉ đâu tư, phát triển là 720 tỷ\f")
+	typed := pagesOf("Chi đầu tư phát triển là 920 tỷ")
+	scan := pagesOf("Chỉ đâu tư, phát triển là 720 tỷ\f")
 	scan[0].Recognized = true
-	if r := Compare(typed, scan); Summary(r) != "920>720" || !r.Recognized || !r.Changes[0].Recognized || !slices.Equal(r.NewUnread, []int{2}) {
+	r := Compare(typed, scan)
+	if Summary(r) != "920>720" || !r.Recognized || !r.Changes[0].Recognized || !slices.Equal(r.NewUnread, []int{2}) {
 		t.Errorf("%+v", r)
 	}
 	if r := Compare(typed, scan[1:]); len(r.Changes) > 0 || len(r.NewUnread) != 1 {
@@ -92,7 +96,8 @@ func TestScans(t *testing.T) {
 func TestHunksTurnTheOldTextIntoTheNew(t *testing.T) {
 	pieces := rapid.SliceOfN(rapid.SampledFrom([]string{"a ", "B. ", "1 ", "2", "\t", "\n", "\f", "^", "Điều ", "c d e f g h i k ", "“"}), 60, 400)
 	rapid.Check(t, func(t *rapid.T) {
-		a, b := pagesOf(strings.Join(pieces.Draw(t, "old"), "")), pagesOf(strings.Join(pieces.Draw(t, "new"), ""))
+		a := pagesOf(strings.Join(pieces.Draw(t, "old"), ""))
+		b := pagesOf(strings.Join(pieces.Draw(t, "new"), ""))
 		Compare(a, b) // must not panic
 		older, newer := wordsOf(a), wordsOf(b)
 		hunks := diffWords(older, newer)
@@ -133,7 +138,8 @@ func TestManyChangesStaySeparate(t *testing.T) {
 func BenchmarkUnrelatedTexts(b *testing.B) {
 	for _, vocabulary := range []int{2, 2000} {
 		b.Run(fmt.Sprint(vocabulary), func(b *testing.B) {
-			older, newer := pagesOf(randomText(1, 1000, vocabulary)), pagesOf(randomText(2, 1000, vocabulary))
+			older := pagesOf(randomText(1, 1000, vocabulary))
+			newer := pagesOf(randomText(2, 1000, vocabulary))
 			b.ReportAllocs()
 			for b.Loop() {
 				Compare(older, newer)

@@ -87,18 +87,22 @@ var valuePattern = regexp.MustCompile(`^([-+−–<>≤≥±] ?)?(\d(\S*[^.)\s])
 // spansOf returns the spans of each page.
 func spansOf(pages []outline.Page) [][]*span {
 	const reach = 12 // spans; the cells of a row follow each other
-	out, headings, article := make([][]*span, len(pages)), outline.Find(pages), ""
+	out := make([][]*span, len(pages))
+	headings := outline.Find(pages)
+	article := ""
 	for n, p := range pages {
 		var spans []*span
 		for i, l := range p.Lines {
 			if len(headings) > 0 && headings[0].Page == n+1 && headings[0].Line == i {
-				article, headings = headings[0].Label, headings[1:]
+				article = headings[0].Label
+				headings = headings[1:]
 			}
 			for _, words := range splitCells(l.Words) {
 				s := &span{words: words, article: article, box: words[0].Box, page: n + 1, isRecognized: p.Recognized}
 				texts := make([]string, len(words))
 				for k, w := range words {
-					texts[k], s.box = w.Text, s.box.union(w.Box)
+					texts[k] = w.Text
+					s.box = s.box.union(w.Box)
 				}
 				s.text = strings.Join(texts, " ")
 				s.isValue = valuePattern.MatchString(s.text)
@@ -120,7 +124,8 @@ func splitCells(words []protocol.TextWord) (out [][]protocol.TextWord) {
 	if len(words) == 0 {
 		return nil
 	}
-	height, start := box(words[0].Box).height(), 0
+	height := box(words[0].Box).height()
+	start := 0
 	spaces := []float64{0} // wider than usual in a justified line
 	for i := 1; i < len(words); i++ {
 		if gap := words[i].Box[0] - words[i-1].Box[2]; gap < 0.6*height && hasLetter(words[i-1].Text) && hasLetter(words[i].Text) {
@@ -133,7 +138,8 @@ func splitCells(words []protocol.TextWord) (out [][]protocol.TextWord) {
 		first, _ := utf8.DecodeRuneInString(words[i].Text)
 		endsValue := isNumber(words[i-1].Text) && (isNumber(words[i].Text) || i-1 == start && unicode.IsUpper(first))
 		if endsValue || words[i].Box[0]-words[i-1].Box[2] > max(height/3, 2.2*space) {
-			out, start = append(out, words[start:i]), i
+			out = append(out, words[start:i])
+			start = i
 		}
 	}
 	return append(out, words[start:])

@@ -22,9 +22,15 @@ func (s Service) officialRequests(state meeting.State, room roster.State, now ti
 		if room.ErasedFiles[v.LatestFile().Hash] {
 			continue
 		}
-		step, previous, verb, people := official.StepApprove, v.Submitted, "duyệt", slices.Collect(maps.Keys(state.People))
+		step := official.StepApprove
+		previous := v.Submitted
+		verb := "duyệt"
+		people := slices.Collect(maps.Keys(state.People))
 		if v.State == official.Approved {
-			step, previous, verb, people = official.StepSign, v.Approved, "ký", nil
+			step = official.StepSign
+			previous = v.Approved
+			verb = "ký"
+			people = nil
 			for _, role := range v.MissingSignatures(ref.Type) {
 				people = append(people, v.Signers.Of(role).Person)
 			}

@@ -18,7 +18,9 @@ func (s Service) consultationRequests(state meeting.State, room roster.State, no
 	var r request
 	switch state.ConsultationStage() {
 	case meeting.StageSubmitted:
-		r.Topic, r.Occasion, r.expires = "approve", int64(state.Consultation.Submissions), now.Add(deliveryPeriod)
+		r.Topic = "approve"
+		r.Occasion = int64(state.Consultation.Submissions)
+		r.expires = now.Add(deliveryPeriod)
 		for who, p := range state.People {
 			if p.HasRole(meeting.Chair) {
 				r.people = append(r.people, who)
@@ -29,8 +31,11 @@ func (s Service) consultationRequests(state meeting.State, room roster.State, no
 			"\nKính đề nghị " + formOfAddress(state) + "xem xét, duyệt trong ứng dụng Phòng họp không giấy."
 	case meeting.StageOpen:
 		occasion := lastOccasion(state, now)
-		r.Topic, r.Occasion, r.expires = "answer", occasion.UnixMilli(), state.Ends
-		r.people, r.subject = state.AwaitedMembers(room.RemovedPersonIDs), s.subject("Lấy ý kiến bằng văn bản", state)
+		r.Topic = "answer"
+		r.Occasion = occasion.UnixMilli()
+		r.expires = state.Ends
+		r.people = state.AwaitedMembers(room.RemovedPersonIDs)
+		r.subject = s.subject("Lấy ý kiến bằng văn bản", state)
 		if occasion.After(state.Consultation.Sent.At) {
 			r.subject = s.subject("Nhắc trả lời phiếu lấy ý kiến", state)
 		}
@@ -79,7 +84,8 @@ func (s Service) titleLine(state meeting.State) string {
 	if state.Purpose == meeting.ForOpinions {
 		return "Nội dung lấy ý kiến: " + cmp.Or(s.title(state), "xem trong ứng dụng") + "."
 	}
-	line, day := "Cuộc họp: "+s.title(state), state.Starts
+	line := "Cuộc họp: " + s.title(state)
+	day := state.Starts
 	if len(state.Sittings) > 0 {
 		day = state.Sittings[0].Started
 	}

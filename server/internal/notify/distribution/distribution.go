@@ -89,7 +89,8 @@ func InviteesMailingID(meetingID string, version int) string {
 
 // emailStates returns the state of each e-mail that carries a version, as a protocol.Addressee has it.
 func (s Service) emailStates(ctx context.Context, meetingID string, v meeting.OfficialVersion) (map[meeting.PersonID]string, error) {
-	mailings, out := []mailqueue.Mailing{newMailing(meetingID, v.Ref, v.Version.Version)}, map[meeting.PersonID]string{}
+	mailings := []mailqueue.Mailing{newMailing(meetingID, v.Ref, v.Version.Version)}
+	out := map[meeting.PersonID]string{}
 	if v.Ref.Type == official.Invitation {
 		mailings = append(mailings, mailqueue.Mailing{MeetingID: meetingID, ID: InviteesMailingID(meetingID, v.Version.Version)})
 	}
@@ -143,7 +144,8 @@ func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
 	if wasQueued {
 		return nil
 	}
-	out.QueuedAt, out.Expires = s.Mail.Now(), v.Issued.At.Add(deliveryPeriod)
+	out.QueuedAt = s.Mail.Now()
+	out.Expires = v.Issued.At.Add(deliveryPeriod)
 	if out.Emails, err = s.emails(ctx, issued.Meeting, state, v); err != nil {
 		return err
 	}
@@ -162,7 +164,8 @@ func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
 // drop removes unsent e-mails from the queue.
 func (s Service) drop(ctx context.Context, unsent []mailqueue.Delivery) error {
 	for _, d := range unsent {
-		d.State, d.At = mailqueue.Replaced, s.Mail.Now()
+		d.State = mailqueue.Replaced
+		d.At = s.Mail.Now()
 		if err := s.Mail.Store.SaveOutcome(ctx, d); err != nil {
 			return err
 		}

@@ -80,10 +80,12 @@ func (s Service) requestsOf(ctx context.Context, id string) ([]request, error) {
 	if err != nil {
 		return nil, err
 	}
-	room, now := s.Registry.Roster().State(), s.Registry.Clock().Earliest() // so that a wrong clock sends no reminder
+	room := s.Registry.Roster().State()
+	now := s.Registry.Clock().Earliest() // so that a wrong clock sends no reminder
 	all := append(s.consultationRequests(state, room, now), s.officialRequests(state, room, now)...)
 	for i := range all {
-		all[i].RequestOf, all[i].body = id, state.Body
+		all[i].RequestOf = id
+		all[i].body = state.Body
 	}
 	return slices.DeleteFunc(all, func(r request) bool { return len(r.people) == 0 || !now.Before(r.expires) }), nil
 }
@@ -143,7 +145,9 @@ func (s Service) requestEmails(ctx context.Context, r request) (out []mailqueue.
 	}
 	room := s.Registry.Roster().State()
 	for _, who := range r.people {
-		if p, address := room.People[who], contacts[who].Mail; address != "" && p.ID != "" && !room.Locked[who] && !s.hasExpired(p) {
+		p := room.People[who]
+		address := contacts[who].Mail
+		if address != "" && p.ID != "" && !room.Locked[who] && !s.hasExpired(p) {
 			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.FullPosition(), ", ")
 			out = append(out, mailqueue.Email{Person: who, To: mail.Address{Name: p.Name, Address: address}, Metadata: metadata,
 				Subject: r.subject, Text: greeting + "\n\n" + r.text + "\n\n" + cmp.Or(room.Org.IssuerName(r.body, ""), room.Name)})

@@ -90,7 +90,9 @@ var changeNames = map[string]string{
 // subjectAndBody returns the subject and the plain text of an e-mail. The recipient can understand the text without
 // opening the attachments.
 func (inv Invitation) subjectAndBody(recipient Recipient, withdrawn bool) (subject, body string) {
-	title, issuer, held := inv.Data.Meeting.Title, inv.Data.Issuer(), recipient.LastSent
+	title := inv.Data.Meeting.Title
+	issuer := inv.Data.Issuer()
+	held := recipient.LastSent
 	letter := func(lines ...string) string {
 		return strings.Join(slices.Concat([]string{"Kính gửi: " + nameWithPosition(recipient.Participant), ""}, lines, []string{"", issuer}), "\n")
 	}
@@ -102,7 +104,8 @@ func (inv Invitation) subjectAndBody(recipient Recipient, withdrawn bool) (subje
 	case inv.isPostponedFor(held):
 		return "Hoãn cuộc họp: " + title, letter(inv.postponementText(held.Starts))
 	}
-	subject, lines := "Giấy mời: "+title, []string{issuer + " trân trọng kính mời đại biểu dự " + title + "."}
+	subject = "Giấy mời: " + title
+	lines := []string{issuer + " trân trọng kính mời đại biểu dự " + title + "."}
 	current := inv.Revision
 	current.Items = itemsDigest(inv.State, recipient.Participant)
 	if changes := current.ChangesSince(held); len(changes) > 0 && !held.Cancelled {
@@ -116,7 +119,8 @@ func (inv Invitation) subjectAndBody(recipient Recipient, withdrawn bool) (subje
 	}
 	request := "Đề nghị đọc tài liệu và xác nhận dự họp trong ứng dụng Phòng họp không giấy. Nếu chưa dùng ứng dụng, đề nghị trả lời thư này."
 	if absentee, ok := inv.State.Person(recipient.StandInFor); ok {
-		lines, request = append(lines, "Dự thay cho: "+nameWithPosition(absentee)), "Đề nghị đọc tài liệu trong ứng dụng Phòng họp không giấy."
+		lines = append(lines, "Dự thay cho: "+nameWithPosition(absentee))
+		request = "Đề nghị đọc tài liệu trong ứng dụng Phòng họp không giấy."
 	}
 	return subject, letter(append(lines, "", "Giấy mời và chương trình ở tệp PDF kèm theo.", request)...)
 }
@@ -127,7 +131,8 @@ func (inv Invitation) announceChanges(held Revision, changes []string) (subject 
 	for i, c := range changes {
 		names[i] = changeNames[c]
 	}
-	title, what := inv.Data.Meeting.Title, strings.Join(names, ", ")
+	title := inv.Data.Meeting.Title
+	what := strings.Join(names, ", ")
 	lines = []string{title + " có thay đổi về " + what + ". Giấy mời này thay giấy mời đã gửi."}
 	if reason := inv.State.Rescheduled.Reason; reason != "" && (changes[0] == protocol.ChangedTime || changes[0] == protocol.ChangedPlace) {
 		lines = append(lines, sentence("Lý do: ", reason))
@@ -180,7 +185,9 @@ func (e Revision) withFallbackIfUnscheduled(other Revision) Revision {
 func (inv Invitation) detailLines() (out []string) {
 	s := inv.Data
 	if at := formatDateTime("", s, s.Meeting.Starts); at != "" {
-		if from, to := s.Meeting.Starts.In(s.Zone), s.Meeting.Ends.In(s.Zone); to.After(from) && datefmt.Date(to) != datefmt.Date(from) {
+		from := s.Meeting.Starts.In(s.Zone)
+		to := s.Meeting.Ends.In(s.Zone)
+		if to.After(from) && datefmt.Date(to) != datefmt.Date(from) {
 			at = "từ " + at + formatDateTime(" đến ", s, to)
 		}
 		out = append(out, "Thời gian: "+at)
@@ -239,7 +246,9 @@ func formatDateTime(prefix string, s generator.MeetingData, t time.Time) string 
 
 // TextForSMSOrChat returns the invitation, or the notice that replaces it, as one text for all recipients.
 func (inv Invitation) TextForSMSOrChat() string {
-	title, issuer, moved := inv.Data.Meeting.Title, inv.Data.Issuer(), inv.State.Rescheduled
+	title := inv.Data.Meeting.Title
+	issuer := inv.Data.Issuer()
+	moved := inv.State.Rescheduled
 	details := sentence(" ", strings.Join(inv.detailLines(), ". "))
 	switch revision := inv.RevisionToPassOn(); {
 	case revision.Cancelled:

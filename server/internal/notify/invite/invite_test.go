@@ -89,7 +89,8 @@ func TestCalendarEntry(t *testing.T) {
 	if email.CalendarMethod != "REQUEST" || !strings.Contains(string(email.Calendar), "\r\nMETHOD:REQUEST\r\n") {
 		t.Errorf("the method is %s", email.CalendarMethod)
 	}
-	if cn := c.Events()[0].GetProperty(ics.ComponentPropertyOrganizer).ICalParameters["CN"]; len(cn) != 1 || cn[0] != "Văn phòng UBND thành phố Hải Lam" {
+	cn := c.Events()[0].GetProperty(ics.ComponentPropertyOrganizer).ICalParameters["CN"]
+	if len(cn) != 1 || cn[0] != "Văn phòng UBND thành phố Hải Lam" {
 		t.Errorf("the organizer is %q", cn)
 	}
 }
@@ -98,7 +99,8 @@ func TestCalendarEntry(t *testing.T) {
 func TestCalendarLineFolding(t *testing.T) {
 	m := sampleMeeting()
 	for range 60 { // moves a three-byte character through every position
-		m.Title, m.Place = "a"+m.Title, strings.Repeat("ở", len(m.Title)%80)
+		m.Place = strings.Repeat("ở", len(m.Title)%80)
+		m.Title = "a" + m.Title
 		data, err := newInvitation(m, Revision{}).BuildCalendarFile(sender)
 		if err != nil {
 			t.Fatal(err)
@@ -108,7 +110,8 @@ func TestCalendarLineFolding(t *testing.T) {
 				t.Fatalf("%d bytes: %q", len(line), line)
 			}
 		}
-		if _, value := parseEvent(t, data); value(ics.ComponentPropertySummary) != m.Title || value(ics.ComponentPropertyLocation) != m.Place {
+		_, value := parseEvent(t, data)
+		if value(ics.ComponentPropertySummary) != m.Title || value(ics.ComponentPropertyLocation) != m.Place {
 			t.Fatal("title or place changed after folding and parsing")
 		}
 	}
@@ -147,7 +150,8 @@ func TestRevisionsUpdateOneCalendarEntry(t *testing.T) {
 func TestEmailAnnouncesChanges(t *testing.T) {
 	m := sampleMeeting()
 	first := Revision{}.Next(m, false)
-	m.Starts, m.Place = m.Starts.Add(24*time.Hour), "Hội trường"
+	m.Starts = m.Starts.Add(24 * time.Hour)
+	m.Place = "Hội trường"
 	inv := newInvitation(m, first)
 	moved, err := inv.BuildEmail(sender, recipient(m, "an", first))
 	if err != nil {
@@ -156,7 +160,8 @@ func TestEmailAnnouncesChanges(t *testing.T) {
 	if !strings.HasPrefix(moved.Subject, "Thay đổi") || !strings.Contains(moved.Text, "08 giờ 00, thứ Tư, ngày 25 tháng 11 năm 2026") || !strings.Contains(moved.Text, "Hội trường") {
 		t.Errorf("%s\n%s", moved.Subject, moved.Text)
 	}
-	if _, value := parseEvent(t, moved.Calendar); value(ics.ComponentPropertySequence) != "2" || value(ics.ComponentPropertyUniqueId) != "m@phonghop" {
+	_, value := parseEvent(t, moved.Calendar)
+	if value(ics.ComponentPropertySequence) != "2" || value(ics.ComponentPropertyUniqueId) != "m@phonghop" {
 		t.Errorf("moved.Calendar = %s", moved.Calendar)
 	}
 	// A person who was not invited before gets a normal invitation, not a notice that the meeting has changed.
@@ -198,7 +203,8 @@ func TestWithdrawalCancelsCalendarEntry(t *testing.T) {
 }
 
 func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
-	m, last := sampleMeeting(), Revision{}
+	m := sampleMeeting()
+	last := Revision{}
 	var deliveries []mailqueue.Delivery
 	send := func(withdraw bool) {
 		t.Helper()
@@ -271,7 +277,9 @@ Giấy mời và chương trình ở tệp PDF kèm theo.
 
 func TestNoCalendarEntryWithoutStartTime(t *testing.T) {
 	m := sampleMeeting()
-	m.Starts, m.Ends, m.Place = time.Time{}, time.Time{}, ""
+	m.Starts = time.Time{}
+	m.Ends = time.Time{}
+	m.Place = ""
 	email, err := newInvitation(m, Revision{}).BuildEmail(sender, recipient(m, "an", Revision{}))
 	if err != nil || email.Calendar != nil || strings.Contains(email.Text, "tệp lịch") || strings.Contains(email.Text, "Thời gian") {
 		t.Errorf("%v\n%s", err, email.Text)

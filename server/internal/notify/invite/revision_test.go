@@ -106,18 +106,21 @@ func TestOnlyAffectedInviteesHoldAnOldVersion(t *testing.T) {
 // emailsOfEventfulMeeting returns the guest's e-mails about a meeting that changes in every way and is then cancelled.
 func emailsOfEventfulMeeting(t *testing.T) (emails []mailqueue.Email, f *sendingFixture) {
 	f = &sendingFixture{t: t, state: sampleMeeting()}
-	guest, planned := f.state.People["moi"], f.state.Starts
+	guest := f.state.People["moi"]
+	planned := f.state.Starts
 	for _, change := range []func(){
 		func() {},
 		func() { f.changeItem("b", func(i *meeting.AgendaItem) { i.Audience = nil }) },
 		func() { delete(f.state.People, "moi") },
 		func() { f.state.People["moi"] = guest },
 		func() {
-			f.state.Starts, f.state.Ends = planned.AddDate(0, 0, 7), time.Time{}
+			f.state.Starts = planned.AddDate(0, 0, 7)
+			f.state.Ends = time.Time{}
 			f.state.Rescheduled = meeting.RescheduleRecord{Starts: planned, Reason: "Chủ tịch đi công tác."}
 		},
 		func() {
-			f.state.Starts, f.state.Rescheduled.PostponementReason = time.Time{}, "Chờ ý kiến của tỉnh"
+			f.state.Starts = time.Time{}
+			f.state.Rescheduled.PostponementReason = "Chờ ý kiến của tỉnh"
 		},
 		func() { f.state.Starts = planned.AddDate(0, 0, 14) },
 		func() { f.state.Cancelled = meeting.CancellationRecord{Reason: "Bão số 9", At: planned} },

@@ -41,7 +41,8 @@ func RecipientStatuses(m meeting.State, contacts map[roster.PersonID]roster.Cont
 		if err := json.Unmarshal(delivery.Metadata, &metadata); err != nil {
 			return nil, last, fmt.Errorf("e-mail to %s: %w", delivery.Person, err)
 		}
-		revision, meetingRevision := metadata.Revision, metadata.Revision
+		revision := metadata.Revision
+		meetingRevision := metadata.Revision
 		meetingRevision.Cancelled = revision.Cancelled && !metadata.OnlyThisPerson
 		if meetingRevision.Sequence > last.Sequence || meetingRevision.Sequence == last.Sequence && !meetingRevision.Cancelled {
 			last = meetingRevision
@@ -54,9 +55,11 @@ func RecipientStatuses(m meeting.State, contacts map[roster.PersonID]roster.Cont
 			s = &Status{}
 			byPerson[delivery.Person] = s
 		}
-		s.LastDelivery, s.LastRevision = delivery, revision
+		s.LastDelivery = delivery
+		s.LastRevision = revision
 		if delivery.State == mailqueue.Sent {
-			s.LastSent, s.deliveredToAddress = revision, delivery.Address
+			s.LastSent = revision
+			s.deliveredToAddress = delivery.Address
 		}
 	}
 	for _, id := range m.PeopleByPrecedence() {
@@ -66,16 +69,21 @@ func RecipientStatuses(m meeting.State, contacts map[roster.PersonID]roster.Cont
 		}
 		s := Status{OnGuestList: true, items: itemsDigest(m, p), meetingCancelled: m.IsCancelled()}
 		if old := byPerson[id]; old != nil {
-			s.Recipient, s.LastDelivery, s.LastRevision, s.deliveredToAddress = old.Recipient, old.LastDelivery, old.LastRevision, old.deliveredToAddress
+			s.Recipient = old.Recipient
+			s.LastDelivery = old.LastDelivery
+			s.LastRevision = old.LastRevision
+			s.deliveredToAddress = old.deliveredToAddress
 			delete(byPerson, id)
 		}
-		s.Participant, s.Address = p, contacts[id].Mail
+		s.Participant = p
+		s.Address = contacts[id].Mail
 		all = append(all, s)
 	}
 	for _, id := range slices.Sorted(maps.Keys(byPerson)) {
 		s := byPerson[id]
 		s.Participant, _ = m.Person(id)
-		s.Person, s.Address = id, s.LastDelivery.Address
+		s.Person = id
+		s.Address = s.LastDelivery.Address
 		all = append(all, *s)
 	}
 	return all, last, nil
@@ -129,12 +137,14 @@ func (inv Invitation) DescribeInvitee(s Status, copies Copies) protocol.Invitee 
 		held = s.LastRevision
 	}
 	if c := copies.heldBy(s.Person); held.Sequence == 0 && (s.OnGuestList || c.Person != "") {
-		if held = c.Revision; c.Form != protocol.InvitationAsIssued { // issuing alone notifies nobody outside the app
+		held = c.Revision
+		if c.Form != protocol.InvitationAsIssued { // issuing alone notifies nobody outside the app
 			out.Copy = c.Form
 		}
 	}
 	current := inv.RevisionToPassOn()
-	current.Items, current.Cancelled = s.items, current.Cancelled || !s.OnGuestList
+	current.Items = s.items
+	current.Cancelled = current.Cancelled || !s.OnGuestList
 	if !held.Cancelled { // a person whose invitation was withdrawn holds no invitation
 		out.Changes = current.ChangesSince(held)
 	}
@@ -160,7 +170,8 @@ func (inv Invitation) BuildMailing(id string, from mail.Address, to []Status) (m
 		}
 		withdrawn := inv.isWithdrawnFor(s.Person)
 		meta := emailMetadata{Revision: inv.Revision, OnlyThisPerson: withdrawn && !inv.Revision.Cancelled}
-		meta.Cancelled, meta.Items = withdrawn, s.items
+		meta.Cancelled = withdrawn
+		meta.Items = s.items
 		if email.Metadata, err = json.Marshal(meta); err != nil {
 			return out, err
 		}

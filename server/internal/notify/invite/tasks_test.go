@@ -15,7 +15,10 @@ func TestDeadlineCalendar(t *testing.T) {
 	for i := range others {
 		others[i].ID = task.ID("other-" + string(rune('a'+i)))
 	}
-	others[0].Assignee.Person, others[1].Due, others[2].State, others[3].State = "chi", "", task.Submitted, task.Withdrawn
+	others[0].Assignee.Person = "chi"
+	others[1].Due = ""
+	others[2].State = task.Submitted
+	others[3].State = task.Withdrawn
 	feedFor := func(sample task.Task) string {
 		t.Helper()
 		data, err := DeadlineCalendar("Phòng họp số 1", "binh", append(others, sample), 0)
@@ -33,9 +36,11 @@ func TestDeadlineCalendar(t *testing.T) {
 			t.Errorf("calendar lacks %q:\n%s", want, first)
 		}
 	}
-	sample.Due, sample.UpdatedAt = "2027-01-20", assignedAt.Add(time.Hour)
+	sample.Due = "2027-01-20"
+	sample.UpdatedAt = assignedAt.Add(time.Hour)
 	sample.Revision++
-	if next := feedFor(sample); !strings.Contains(next, "UID:t1@phonghop\r\n") || !strings.Contains(next, "SEQUENCE:1\r\n") || !strings.Contains(next, "DATE:20270120") {
+	next := feedFor(sample)
+	if !strings.Contains(next, "UID:t1@phonghop\r\n") || !strings.Contains(next, "SEQUENCE:1\r\n") || !strings.Contains(next, "DATE:20270120") {
 		t.Errorf("calendar after the due date changed:\n%s", next)
 	}
 }

@@ -25,7 +25,8 @@ const notSMTP = "not an SMTP reply"
 func newServerFailure(code string, err error) *SendFailure {
 	f := &SendFailure{Code: code, ServerReply: replyText(err), Temporary: true, AffectsAllEmails: true}
 	if untrusted, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
-		f.Code, f.Certificate = protocol.MailCertificateUntrusted, fingerprint(untrusted.UnverifiedCertificates[0])
+		f.Code = protocol.MailCertificateUntrusted
+		f.Certificate = fingerprint(untrusted.UnverifiedCertificates[0])
 		return f
 	}
 	reply, ok := errors.AsType[*textproto.Error](err)
@@ -46,7 +47,8 @@ func newGreetingFailure(code string, err error) *SendFailure {
 	f := newServerFailure(code, err)
 	switch reply, isReply := errors.AsType[*textproto.Error](err); {
 	case errors.As(err, new(textproto.ProtocolError)), isReply && (reply.Code < 400 || reply.Code > 599):
-		f.Code, f.ServerReply = protocol.MailNoServer, notSMTP
+		f.Code = protocol.MailNoServer
+		f.ServerReply = notSMTP
 	case !isReply:
 		f.ServerReply = neterror.Redact(err).Error()
 	case statusDetail(reply) == "":
@@ -63,10 +65,14 @@ func newMessageFailure(err error, defaultCode, to string) *SendFailure {
 		return newServerFailure(protocol.MailNoServer, err)
 	}
 	f := &SendFailure{Code: defaultCode, ServerReply: replyText(err), Temporary: reply.Code < 500}
-	detail, fault := statusDetail(reply), ownFault(reply)
+	detail := statusDetail(reply)
+	fault := ownFault(reply)
 	switch {
 	case reply.Code == 421: // the server closes the connection
-		f.Code, f.ServerReply, f.Temporary, f.AffectsAllEmails = protocol.MailTryAgainLater, "421", true, true
+		f.Code = protocol.MailTryAgainLater
+		f.ServerReply = "421"
+		f.Temporary = true
+		f.AffectsAllEmails = true
 	case detail == "2.2":
 		f.Code = protocol.MailMailboxFull
 	case detail == "3.4", detail == "2.3", reply.Code == 552 && defaultCode == protocol.MailRefused:
@@ -75,7 +81,9 @@ func newMessageFailure(err error, defaultCode, to string) *SendFailure {
 		f.Code = protocol.MailMailboxFull
 	case fault != "" && defaultCode == protocol.MailNoMailbox:
 		// A server that does not relay still accepts e-mail for its own users.
-		f.Code, f.Temporary, f.AffectsAllEmails = fault, true, fault != protocol.MailNotPermitted
+		f.Code = fault
+		f.Temporary = true
+		f.AffectsAllEmails = fault != protocol.MailNotPermitted
 		if f.AffectsAllEmails { // all e-mails show this failure
 			f.ServerReply = strings.ReplaceAll(f.ServerReply, to, "")
 		}
@@ -103,7 +111,8 @@ func statusDetail(reply *textproto.Error) string {
 // ownFault returns a code if a reply objects to this machine, its login or its sender address, and "" otherwise. Postfix
 // and Exim report these only in reply to RCPT, with the status codes that they use for recipients, so the text decides.
 func ownFault(reply *textproto.Error) string {
-	detail, words := statusDetail(reply), strings.ToLower(quotedAddress.ReplaceAllString(reply.Msg, ""))
+	detail := statusDetail(reply)
+	words := strings.ToLower(quotedAddress.ReplaceAllString(reply.Msg, ""))
 	has := func(word string) bool { return strings.Contains(words, word) }
 	switch {
 	case detail == "1.1", strings.HasPrefix(detail, "2."):

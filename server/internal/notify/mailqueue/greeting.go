@@ -43,7 +43,8 @@ func ownName(ctx context.Context, dns resolver, local net.Addr) string {
 		names, _ := dns.LookupAddr(ctx, ip.String())
 		for _, name := range append(names, hostName) {
 			// Names under .local resolve only through mDNS, which mail servers do not use.
-			if name = strings.TrimSuffix(name, "."); !IsGreeting(name) || strings.HasSuffix(name, ".local") {
+			name = strings.TrimSuffix(name, ".")
+			if !IsGreeting(name) || strings.HasSuffix(name, ".local") {
 				continue
 			}
 			if addresses, _ := dns.LookupHost(ctx, name); slices.Contains(addresses, ip.String()) {

@@ -38,7 +38,8 @@ type Message struct {
 
 // Write writes the message in RFC 5322 format, as ASCII lines ending in CRLF.
 func (m Message) Write(w io.Writer) error {
-	from, to := sanitizeAddress(m.From), sanitizeAddress(m.To)
+	from := sanitizeAddress(m.From)
+	to := sanitizeAddress(m.To)
 	out := gomail.NewMsg(gomail.WithNoDefaultUserAgent())
 	out.FromMailAddress(&from)
 	out.ToMailAddress(&to)

@@ -121,7 +121,9 @@ func TestMessageLinesAreShortASCII(t *testing.T) {
 
 func TestNoHeaderInjection(t *testing.T) {
 	m := sampleMessage()
-	m.Subject, m.To.Name, m.ID = "x\r\nBcc: a@b.vn", "An\r\n\r\nthân", "1\r\nBcc: c@d.vn"
+	m.Subject = "x\r\nBcc: a@b.vn"
+	m.To.Name = "An\r\n\r\nthân"
+	m.ID = "1\r\nBcc: c@d.vn"
 	m.Attachments[0].Name = "a\r\nX-Y: z.pdf"
 	got, err := mail.ReadMessage(bytes.NewReader(encodeMessage(t, m)))
 	if err != nil {
@@ -143,7 +145,8 @@ func FuzzHeaders(f *testing.F) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		want, name := sanitizeHeader(s), sanitizeAddress(m.To).Name
+		want := sanitizeHeader(s)
+		name := sanitizeAddress(m.To).Name
 		if decoded, err := new(mime.WordDecoder).DecodeHeader(got.Header.Get("Subject")); err != nil || decoded != want {
 			t.Errorf("%q became %q, %v", s, decoded, err)
 		}

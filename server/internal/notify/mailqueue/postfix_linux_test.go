@@ -97,7 +97,8 @@ func startPostfix(t *testing.T) (dir, certificate string) {
 		}
 	}
 	shell := func(script string) {
-		if out, err := exec.CommandContext(context.WithoutCancel(t.Context()), "sh", "-ec", "PATH=$PATH:/usr/sbin; cd $0; "+script, dir).CombinedOutput(); err != nil {
+		out, err := exec.CommandContext(context.WithoutCancel(t.Context()), "sh", "-ec", "PATH=$PATH:/usr/sbin; cd $0; "+script, dir).CombinedOutput()
+		if err != nil {
 			log, _ := os.ReadFile(dir + "/log")
 			t.Fatalf("%s: %v\n%s%s", script, err, out, log)
 		}
@@ -138,7 +139,9 @@ func TestPostfix(t *testing.T) {
 		{"login", "plain", login, own, inside, 0, protocol.MailNoEncryption + " queued"},
 	} {
 		t.Run(c.service+" "+c.name, func(t *testing.T) {
-			if c.client.Host, c.client.Port = "mail.hailam.gov.vn", "25"; c.service == "smtps" {
+			c.client.Host = "mail.hailam.gov.vn"
+			c.client.Port = "25"
+			if c.service == "smtps" {
 				c.client.Port = "465"
 			}
 			c.client.Dial = func(ctx context.Context, _, _ string) (net.Conn, error) {

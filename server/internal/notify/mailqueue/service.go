@@ -108,7 +108,8 @@ func (s *Service) OnQueued(f func(context.Context, Mailing)) { s.onQueued = f }
 // update may queue and replace e-mails, so that an e-mail that has become untrue is not sent. If it returns false, Run
 // calls it again within a minute. Call UpdateBeforeSending before Run.
 func (s *Service) UpdateBeforeSending(update func(context.Context) (ok bool), needed <-chan struct{}) {
-	s.update, s.updateNeeded = update, needed
+	s.update = update
+	s.updateNeeded = needed
 }
 
 // CheckBeforeSending makes Run call isCurrent just before it sends an e-mail. If it returns false, the e-mail is dropped
@@ -155,7 +156,8 @@ func (s *Service) Deliveries(ctx context.Context, meeting string) ([]Delivery, e
 			continue
 		}
 		if f := s.lastFailure(emailKey{delivery.MailingID, delivery.Person}); f != nil {
-			all[i].Code, all[i].ServerReply = f.Code, f.ServerReply
+			all[i].Code = f.Code
+			all[i].ServerReply = f.ServerReply
 		}
 	}
 	return all, err
@@ -221,7 +223,8 @@ func (s *Service) sendDueEmails(ctx context.Context) time.Duration {
 		s.Log.Error("cannot read mail queue", "err", err)
 		return minRetryDelay
 	}
-	now, next := s.Now(), idlePollInterval
+	now := s.Now()
+	next := idlePollInterval
 	var due []dueEmail
 	s.mu.Lock()
 	for i := range all {
@@ -333,7 +336,9 @@ func (s *Service) scheduleRetry(k emailKey, f *SendFailure) time.Duration {
 	if f.AffectsAllEmails {
 		delay = 0 // the server backoff applies instead
 	}
-	retry.attempts, retry.nextAttempt, retry.lastFailure = retry.attempts+1, s.Now().Add(delay), f
+	retry.attempts = retry.attempts + 1
+	retry.nextAttempt = s.Now().Add(delay)
+	retry.lastFailure = f
 	return delay
 }
 
@@ -353,7 +358,8 @@ func (s *Service) recordServerFailure(ctx context.Context, f *SendFailure) time.
 func (s *Service) clearServerFailure() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.serverFailure, s.serverFailureCount = nil, 0
+	s.serverFailure = nil
+	s.serverFailureCount = 0
 }
 
 // failureForExpiredEmail returns the reason why an e-mail was not sent before it expired.
@@ -371,7 +377,9 @@ func (s *Service) failureForExpiredEmail(k emailKey) *SendFailure {
 func (s *Service) saveOutcome(ctx context.Context, d dueEmail, f *SendFailure) {
 	delivery := Delivery{MailingID: d.emailKey.mailingID, Person: d.person, State: Sent, At: s.Now()}
 	if f != nil {
-		delivery.State, delivery.Code, delivery.ServerReply = Refused, f.Code, f.ServerReply
+		delivery.State = Refused
+		delivery.Code = f.Code
+		delivery.ServerReply = f.ServerReply
 	}
 	for n := 0; ; n++ {
 		err := s.Store.SaveOutcome(context.WithoutCancel(ctx), delivery)

@@ -188,7 +188,8 @@ func TestMessageIDIsValidForAnyMailingID(t *testing.T) {
 		fx := newFixture(t)
 		fx.enqueue("tasks/2027-01-18T00:30:00Z/phòng..1", 2)
 		synctest.Wait()
-		got, valid := fx.mail.Messages(), regexp.MustCompile(`^<\w+@hailam\.gov\.vn>$`)
+		got := fx.mail.Messages()
+		valid := regexp.MustCompile(`^<\w+@hailam\.gov\.vn>$`)
 		if !valid.MatchString(got[0].ID) || got[0].ID == got[1].ID {
 			t.Errorf("Message-IDs %s and %s", got[0].ID, got[1].ID)
 		}
@@ -297,7 +298,10 @@ func TestSlowMailServer(t *testing.T) {
 		time.Sleep(time.Hour)
 		fx.wantStates("sent ", "sent ")
 		fx.wantRecipients(address(0), address(1))
-		fx.mail.Set(func(s *smtptest.Server) { s.OnMessage, s.NeverResponds = nil, true })
+		fx.mail.Set(func(s *smtptest.Server) {
+			s.OnMessage = nil
+			s.NeverResponds = true
+		})
 		fx.enqueue("two", 1)
 		time.Sleep(time.Hour)
 		fx.wantStates("sent ", "sent ", "waiting "+protocol.MailNoServer)
@@ -340,7 +344,8 @@ type flakyStore struct {
 func (f *flakyStore) SaveOutcome(ctx context.Context, r mailqueue.Delivery) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.failuresLeft--; f.failuresLeft >= 0 {
+	f.failuresLeft--
+	if f.failuresLeft >= 0 {
 		return errors.New("the disk is full")
 	}
 	return f.Store.SaveOutcome(ctx, r)
@@ -394,7 +399,8 @@ func TestEmailEndsWithTheRoomsAddress(t *testing.T) {
 		fx.RoomURL = func() string { return "https://hop.test" }
 		fx.enqueue("a", 1)
 		synctest.Wait()
-		if got := fx.mail.Messages(); len(got) != 1 || !strings.Contains(strings.ReplaceAll(string(got[0].Body), "=\r\n", ""), "https://hop.test") {
+		got := fx.mail.Messages()
+		if len(got) != 1 || !strings.Contains(strings.ReplaceAll(string(got[0].Body), "=\r\n", ""), "https://hop.test") {
 			t.Errorf("got %+v", got)
 		}
 	})

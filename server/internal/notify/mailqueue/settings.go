@@ -92,7 +92,9 @@ func (s *Service) SaveSettings(ctx context.Context, in protocol.MailSettings, by
 	}
 	s.Log.Info("mail settings changed", "by", by, "host", in.Host)
 	s.mu.Lock()
-	s.saved, s.serverFailure, s.serverFailureCount = in, nil, 0
+	s.saved = in
+	s.serverFailure = nil
+	s.serverFailureCount = 0
 	clear(s.retryByEmail)
 	s.mu.Unlock()
 	s.wakeUp()
@@ -100,7 +102,9 @@ func (s *Service) SaveSettings(ctx context.Context, in protocol.MailSettings, by
 }
 
 func normalizeSettings(in, old protocol.MailSettings) (protocol.MailSettings, error) {
-	if in.Fixed, in.Failure = false, ""; in.Host == "" {
+	in.Fixed = false
+	in.Failure = ""
+	if in.Host == "" {
 		return protocol.MailSettings{}, nil
 	}
 	switch {
@@ -109,7 +113,8 @@ func normalizeSettings(in, old protocol.MailSettings) (protocol.MailSettings, er
 	case in.Password == "" && in.Host == old.Host && in.Port == old.Port && in.User == old.User:
 		in.Password = old.Password // never sent to another server, which could then read it
 	}
-	in.From, in.Certificate = strings.TrimSpace(in.From), strings.ToLower(in.Certificate)
+	in.From = strings.TrimSpace(in.From)
+	in.Certificate = strings.ToLower(in.Certificate)
 	if field := invalidField(in); field != "" {
 		return in, InvalidSettingError(field)
 	}

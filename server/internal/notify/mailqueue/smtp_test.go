@@ -42,7 +42,8 @@ func sendVia(t *testing.T, c *mailqueue.SMTP, server *smtptest.Server) string {
 	}
 	if server.ImplicitTLS { // implicit TLS is selected by the port number
 		address := net.JoinHostPort(c.Host, c.Port)
-		c.Port, c.Dial = "465", func(ctx context.Context, network, _ string) (net.Conn, error) {
+		c.Port = "465"
+		c.Dial = func(ctx context.Context, network, _ string) (net.Conn, error) {
 			return new(net.Dialer).DialContext(ctx, network, address)
 		}
 	}

@@ -98,7 +98,8 @@ func (s *Service) SendDue(ctx context.Context) error {
 	}
 	resuming := !to.IsZero() && dateOfLastMorning(to) <= dateOfLastMorning(now) && !s.hasWorkdayMorning(to, now)
 	if !resuming {
-		from, to = task.SentRemindersCutoffTime(from, now, DailySendTime), now
+		from = task.SentRemindersCutoffTime(from, now, DailySendTime)
+		to = now
 		if !s.hasWorkdayMorning(from, to) {
 			return nil
 		}
@@ -150,10 +151,12 @@ func (s *Service) sendReminders(ctx context.Context, from, to time.Time) error {
 	var all []task.Reminder
 	for _, t := range open {
 		if reminders := task.Reminders(t, task.DefaultReminderRules, schedule, from, to); len(reminders) > 0 {
-			all, batch.Tasks[t.ID] = append(all, reminders...), t
+			all = append(all, reminders...)
+			batch.Tasks[t.ID] = t
 		}
 	}
-	if batch.Digests = task.GroupRemindersByPerson(all); len(batch.Digests) == 0 {
+	batch.Digests = task.GroupRemindersByPerson(all)
+	if len(batch.Digests) == 0 {
 		return nil
 	}
 	return s.Notifier.Remind(ctx, batch)

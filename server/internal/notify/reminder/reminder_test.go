@@ -149,7 +149,8 @@ func TestClockSetBackByAYear(t *testing.T) {
 		fx.runForDays(1)
 		fx.clockOffset = 365 * 24 * time.Hour
 		fx.runForDays(0)
-		fx.clockOffset, fx.sent = 0, nil
+		fx.clockOffset = 0
+		fx.sent = nil
 		fx.runForDays(2)
 		fx.wantSent(t, "06/01 07:30 binh 1")
 	})
@@ -195,7 +196,8 @@ func TestEmailOmitsTaskContent(t *testing.T) {
 	for _, person := range []task.PersonID{"an", "binh", "gone"} {
 		m.Digests = append(m.Digests, task.ReminderDigest{To: person, Reminders: []task.Reminder{{To: person, Task: "t1", Reason: task.PastDue, Days: 3}, {To: person, Task: "t2", Reason: task.NotAccepted, Days: 2}}})
 	}
-	if err := (EmailNotifier{queue, func() roster.State { return room }}).Remind(t.Context(), m); err != nil || len(queue.sent) != 1 || len(queue.sent[0].Emails) != 1 {
+	err := (EmailNotifier{queue, func() roster.State { return room }}).Remind(t.Context(), m)
+	if err != nil || len(queue.sent) != 1 || len(queue.sent[0].Emails) != 1 {
 		t.Fatalf("err = %v, queue.sent = %+v", err, queue.sent)
 	}
 	const want = `Kính gửi: Lê Văn Bình, Giám đốc

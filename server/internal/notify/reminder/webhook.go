@@ -72,7 +72,8 @@ func (w *Webhook) Remind(ctx context.Context, m MorningBatch) error {
 		return fmt.Errorf("read contacts: %w", err)
 	}
 	if w.batchID != m.ID {
-		w.batchID, w.deliveredTo = m.ID, map[task.PersonID]bool{}
+		w.batchID = m.ID
+		w.deliveredTo = map[task.PersonID]bool{}
 	}
 	room := w.Roster()
 	var refused, failed error
@@ -82,9 +83,12 @@ func (w *Webhook) Remind(ctx context.Context, m MorningBatch) error {
 			continue
 		}
 		out := webhookPayload{Type: "tasks.reminded", Timestamp: m.At}
-		out.Data.Person, out.Data.Name = digest.To, person.Name
-		out.Data.Phone, out.Data.Mail = contacts[digest.To].Phone, contacts[digest.To].Mail
-		out.Data.Subject, out.Data.Text = formatSubject(m, digest), formatBody(room.Name, person, m, digest)
+		out.Data.Person = digest.To
+		out.Data.Name = person.Name
+		out.Data.Phone = contacts[digest.To].Phone
+		out.Data.Mail = contacts[digest.To].Mail
+		out.Data.Subject = formatSubject(m, digest)
+		out.Data.Text = formatBody(room.Name, person, m, digest)
 		result, err := w.post(ctx, m.ID+"/"+string(digest.To), out)
 		if result == outcomeServiceDown {
 			return err

@@ -59,7 +59,8 @@ func (s *fakeMessagingService) ServeHTTP(w http.ResponseWriter, r *http.Request)
 	s.webhookIDs = append(s.webhookIDs, h.Get("Webhook-Id"))
 	status := http.StatusNoContent
 	if len(s.responseStatuses) > 0 {
-		status, s.responseStatuses = s.responseStatuses[0], s.responseStatuses[1:]
+		status = s.responseStatuses[0]
+		s.responseStatuses = s.responseStatuses[1:]
 	}
 	var payload webhookPayload
 	if err := json.Unmarshal(body, &payload); err != nil {

@@ -117,7 +117,8 @@ func (s *Service) pruneDeliveries(ctx context.Context) error {
 			delete(s.deliveryByName, name)
 		case d.State == statePending && age > deliveryPeriod:
 			s.config.Log.Warn("gave up a webhook message", "webhook", d.EndpointID, "id", d.EventID)
-			d.State, d.Body = stateExpired, nil
+			d.State = stateExpired
+			d.Body = nil
 			if err := s.storeDelivery(ctx, d); err != nil {
 				return err
 			}
@@ -148,7 +149,8 @@ func (s *Service) sendDue(ctx context.Context) time.Duration {
 // receiver rejects does not hold up the later ones.
 func (s *Service) sendPending(ctx context.Context, id string) {
 	s.mu.Lock()
-	pending, before := s.deliveries(id, statePending), s.backoffByEndpoint[id]
+	pending := s.deliveries(id, statePending)
+	before := s.backoffByEndpoint[id]
 	s.mu.Unlock()
 	wait := before.nextAttempt.Sub(s.config.Now())
 	if len(pending) == 0 || wait > 0 && wait <= maxRetryDelay { // a longer wait means that the clock was set back
@@ -212,7 +214,8 @@ func (s *Service) post(ctx context.Context, id, eventID string, body []byte) (st
 func (s *Service) markSent(ctx context.Context, d delivery) (failure string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	d.State, d.Body = stateSent, nil
+	d.State = stateSent
+	d.Body = nil
 	if err := s.storeDelivery(ctx, d); err != nil {
 		s.config.Log.Error("cannot save webhook delivery status", "err", err)
 		return "cannot save the delivery status"

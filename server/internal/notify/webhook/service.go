@@ -131,7 +131,8 @@ func (s *Service) Save(ctx context.Context, id string, settings protocol.Webhook
 	if e.URL != settings.URL {
 		e.LastAttempt = protocol.WebhookAttempt{}
 	}
-	e.URL, e.SubscribedAt = settings.URL, subscribedAt
+	e.URL = settings.URL
+	e.SubscribedAt = subscribedAt
 	s.retryNow(id)
 	return secret, s.storeEndpoint(ctx, id, e)
 }

@@ -50,7 +50,8 @@ func (f *fixture) Changed() <-chan struct{} { return f.changed }
 func (f *fixture) TestEvent() Event { return Event{ID: "test"} }
 
 func (f *fixture) Put(ctx context.Context, file kvstore.File) (err error) {
-	if f.locked(func() { err = f.writeErr }); err != nil {
+	f.locked(func() { err = f.writeErr })
+	if err != nil {
 		return err
 	}
 	return f.Store.Put(ctx, file)
@@ -59,7 +60,8 @@ func (f *fixture) Put(ctx context.Context, file kvstore.File) (err error) {
 func (f *fixture) RoundTrip(r *http.Request) (*http.Response, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	id, status := r.Header.Get("Webhook-Id"), http.StatusNoContent
+	id := r.Header.Get("Webhook-Id")
+	status := http.StatusNoContent
 	f.attempts = append(f.attempts, r.URL.Host+" "+id)
 	for _, key := range []string{id, r.URL.Host} {
 		if s, ok := f.statusByID[key]; ok {
@@ -76,7 +78,8 @@ func (f *fixture) start() {
 	client := NewClient()
 	client.Transport = f
 	var err error
-	if f.service, err = Open(f.t.Context(), Config{KV: f, Source: f, Client: client, Now: time.Now, Log: slog.New(slog.DiscardHandler)}); err != nil {
+	f.service, err = Open(f.t.Context(), Config{KV: f, Source: f, Client: client, Now: time.Now, Log: slog.New(slog.DiscardHandler)})
+	if err != nil {
 		f.t.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(f.t.Context())
@@ -99,7 +102,8 @@ func run(t *testing.T, test func(*fixture)) {
 }
 
 func (f *fixture) save(host string, events ...protocol.WebhookEventType) {
-	if _, err := f.service.Save(f.t.Context(), "w", protocol.WebhookSettings{URL: "https://" + host + "/?token=secret", Events: events}); err != nil {
+	_, err := f.service.Save(f.t.Context(), "w", protocol.WebhookSettings{URL: "https://" + host + "/?token=secret", Events: events})
+	if err != nil {
 		f.t.Fatal(err)
 	}
 	synctest.Wait()
@@ -122,7 +126,11 @@ func (f *fixture) wantAttempts(wait time.Duration, want string) {
 	time.Sleep(wait)
 	synctest.Wait()
 	var got string
-	if f.locked(func() { got, f.attempts = strings.Join(f.attempts, ", "), nil }); got != want {
+	f.locked(func() {
+		got = strings.Join(f.attempts, ", ")
+		f.attempts = nil
+	})
+	if got != want {
 		f.t.Errorf("attempts: %q, want %q", got, want)
 	}
 }

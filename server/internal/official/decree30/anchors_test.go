@@ -33,7 +33,9 @@ func TestAnchorsAreEmptyAndNextToTheirLabels(t *testing.T) {
 	prereq.RequirePrograms(t, "pdftotext")
 	p := sampleDocument()
 	p.Left = Signature{Lines: []string{"THƯ KÝ"}, Name: "Trần Thu Vân"}
-	p.Head.Number, p.Head.PlaceAndDate, p.Head.Draft = "……/TB-VP", "Hải Lam, ngày …… tháng …… năm 20……", true
+	p.Head.Number = "……/TB-VP"
+	p.Head.PlaceAndDate = "Hải Lam, ngày …… tháng …… năm 20……"
+	p.Head.Draft = true
 	var file bytes.Buffer
 	a, err := p.PDFForSigning(&file)
 	if err != nil {
@@ -57,7 +59,8 @@ func TestAnchorsAreEmptyAndNextToTheirLabels(t *testing.T) {
 	if overlap := a.Seal.X + a.Seal.Width - a.Chair.X; a.Seal.Page != a.Chair.Page || math.Abs(overlap-a.Chair.Width/3) > 0.1 {
 		t.Errorf("the seal %+v does not cover the left third of %+v", a.Seal, a.Chair)
 	}
-	if text := textIn(t, file.Bytes(), typeset.Anchor{Page: 1, Y: 600, Width: 595, Height: 241}); regexp.MustCompile(`…|DỰ THẢO`).MatchString(text) {
+	text := textIn(t, file.Bytes(), typeset.Anchor{Page: 1, Y: 600, Width: 595, Height: 241})
+	if regexp.MustCompile(`…|DỰ THẢO`).MatchString(text) {
 		t.Errorf("the letterhead still has dots or the draft label: %s", text)
 	}
 }

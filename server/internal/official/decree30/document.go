@@ -121,7 +121,8 @@ func LabeledParagraph(name, text string) Text {
 func Paragraphs(text string) []Block {
 	var out []Block
 	for line := range strings.Lines(text) {
-		if line = strings.TrimSpace(line); line != "" {
+		line = strings.TrimSpace(line)
+		if line != "" {
 			out = append(out, Paragraph(line))
 		}
 	}

@@ -92,7 +92,8 @@ func assertInRange(t *testing.T, what string, got, least, limit float64) {
 // Checks Appendix I of Decree 30/2020, point by point.
 func TestFormatFollowsDecree30(t *testing.T) {
 	file := docx(t, sampleDocument())
-	text, styles := readXMLPart(t, file, "word/document.xml"), readXMLPart(t, file, "word/styles.xml")
+	text := readXMLPart(t, file, "word/document.xml")
+	styles := readXMLPart(t, file, "word/styles.xml")
 	const mm = 25.4 / 1440
 	for side, allowed := range map[string][2]float64{"top": {20, 25}, "bottom": {20, 25}, "left": {30, 35}, "right": {15, 20}} {
 		assertInRange(t, side+" margin", numericAttr(t, text, "pgMar", side)*mm, allowed[0], allowed[1])
@@ -112,7 +113,9 @@ func TestFormatFollowsDecree30(t *testing.T) {
 			t.Errorf("the font of %s is another one", kind)
 		}
 	}
-	if first, next := readXMLPart(t, file, "word/header2.xml"), readXMLPart(t, file, "word/header1.xml"); !strings.Contains(text, "<w:titlePg/>") || strings.Contains(first, "PAGE") ||
+	first := readXMLPart(t, file, "word/header2.xml")
+	next := readXMLPart(t, file, "word/header1.xml")
+	if !strings.Contains(text, "<w:titlePg/>") || strings.Contains(first, "PAGE") ||
 		!strings.Contains(next, " PAGE ") || !strings.Contains(next, `<w:jc w:val="center"/>`) {
 		t.Error("pages are not numbered from the second on, in the middle")
 	}

@@ -104,7 +104,8 @@ func headerXML(p paragraphFormat, runs string) string {
 func (p Document) documentXML() string {
 	var b strings.Builder
 	b.WriteString(xmlDeclaration + `<w:document ` + wordNamespaces + `><w:body>`)
-	if p.writeHead(&b); p.Kind != "" {
+	p.writeHead(&b)
+	if p.Kind != "" {
 		b.WriteString(paragraphFormat{align: "center", before: 240, keepWithNext: true}.render(Run{Text: p.Kind, Bold: true}))
 		for _, line := range p.Subject {
 			b.WriteString(paragraphFormat{align: "center", keepWithNext: true}.render(Run{Text: line, Bold: true}))

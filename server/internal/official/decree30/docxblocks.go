@@ -181,7 +181,8 @@ func (t Table) write(b *strings.Builder, keepLastRow bool) {
 	b.WriteString(`</w:tblBorders><w:tblLayout w:type="fixed"/><w:tblCellMar><w:top w:w="40" w:type="dxa"/><w:left w:w="62" w:type="dxa"/><w:bottom w:w="40" w:type="dxa"/><w:right w:w="62" w:type="dxa"/></w:tblCellMar></w:tblPr><w:tblGrid>`)
 	titles := make([]string, len(t.Columns))
 	for i, c := range t.Columns {
-		widths[i], titles[i] = c.Width/total*textWidth, c.Title
+		widths[i] = c.Width / total * textWidth
+		titles[i] = c.Title
 		fmt.Fprintf(b, `<w:gridCol w:w="%d"/>`, millimetresToTwips(widths[i]))
 	}
 	b.WriteString(`</w:tblGrid>`)

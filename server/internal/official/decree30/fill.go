@@ -43,7 +43,8 @@ func Fill(w io.Writer, template []byte, fields map[string][]Line) error {
 func UnknownFields(template []byte, known []string) (unknown []string, err error) {
 	const maxReported = 10
 	report := func(written string) {
-		if written = fmt.Sprintf("%.60s", written); written != "" && len(unknown) < maxReported && !slices.Contains(unknown, written) {
+		written = fmt.Sprintf("%.60s", written)
+		if written != "" && len(unknown) < maxReported && !slices.Contains(unknown, written) {
 			unknown = append(unknown, written)
 		}
 	}
@@ -94,12 +95,15 @@ func SampleTemplate(kind string) Document {
 		Created: time.Unix(0, 0)}
 	switch kind {
 	case protocol.DraftAttendance:
-		out.Head.Number, out.Recipients = "", nil
+		out.Head.Number = ""
+		out.Recipients = nil
 		fallthrough
 	case protocol.DraftMinutes:
-		out.Left, out.FontSize = Signature{Lines: []string{"THƯ KÝ"}, Name: "{{người ký bên trái}}"}, 13
+		out.Left = Signature{Lines: []string{"THƯ KÝ"}, Name: "{{người ký bên trái}}"}
+		out.FontSize = 13
 	case protocol.DraftNotice:
-		out.Head.Superior, out.Head.Issuer = []string{"{{cơ quan chủ quản}}"}, []string{"{{cơ quan ban hành}}"}
+		out.Head.Superior = []string{"{{cơ quan chủ quản}}"}
+		out.Head.Issuer = []string{"{{cơ quan ban hành}}"}
 	}
 	return out
 }
@@ -109,7 +113,9 @@ func fill(w io.Writer, template []byte, lookup fieldLookup) error {
 	if err != nil || len(in.File) > maxTemplateParts {
 		return ErrTemplate
 	}
-	out, filled, left := zip.NewWriter(w), 0, maxTemplateTextBytes
+	out := zip.NewWriter(w)
+	filled := 0
+	left := maxTemplateTextBytes
 	for _, part := range in.File {
 		if !textPartPattern.MatchString(part.Name) && part.Name != propertiesPart {
 			if err := out.Copy(part); err != nil {

@@ -83,7 +83,8 @@ func TestFillTemplateFromAnotherProgram(t *testing.T) {
 	}
 	body := readXMLPart(t, out.Bytes(), "word/document.xml")
 	before, _, _ := strings.Cut(body, ">Nội dung 1<")
-	if heading := before[strings.LastIndex(before, "<w:r>"):]; !strings.Contains(heading, "<w:b/>") || strings.Count(body, "<w:bookmarkStart") != 1 {
+	heading := before[strings.LastIndex(before, "<w:r>"):]
+	if !strings.Contains(heading, "<w:b/>") || strings.Count(body, "<w:bookmarkStart") != 1 {
 		t.Errorf("want a bold heading and one bookmark in\n%s", body)
 	}
 }
@@ -119,7 +120,8 @@ func TestUnknownFieldsInAllParts(t *testing.T) {
 		}
 	}
 	unknown, err := UnknownFields(template.Bytes(), protocol.TemplateFields(protocol.DraftMinutes))
-	if want := []string{"{{lạ}}", "{{document}}", "{{header1}}", "{{footer2}}", "{{footnotes}}"}; err != nil || !slices.Equal(unknown, want) {
+	want := []string{"{{lạ}}", "{{document}}", "{{header1}}", "{{footer2}}", "{{footnotes}}"}
+	if err != nil || !slices.Equal(unknown, want) {
 		t.Errorf("UnknownFields = %q, %v, want %q", unknown, err, want)
 	}
 }

@@ -65,7 +65,8 @@ func (f *templateFiller) result() (out []byte) {
 	at := 0
 	for _, r := range f.replacements {
 		if r.from >= at { // they overlap only if the template violates the schema
-			out, at = append(append(out, f.templateXML[at:r.from]...), r.xml...), r.to
+			out = append(append(out, f.templateXML[at:r.from]...), r.xml...)
+			at = r.to
 		}
 	}
 	return append(out, f.templateXML[at:]...)
@@ -78,12 +79,15 @@ func (f *templateFiller) fillParagraph(p templateParagraph) {
 	for _, t := range p.texts {
 		joined.WriteString(t.text)
 	}
-	content, properties := joined.String(), f.templateXMLInRange(p.properties)
+	content := joined.String()
+	properties := f.templateXMLInRange(p.properties)
 	fields := fieldPattern.FindAllStringIndex(content, -1)
 	if len(fields) == 0 {
 		return
 	}
-	at, end, first := 0, 0, true // at and end are offsets in content
+	at := 0
+	end := 0
+	first := true // at and end are offsets in content
 	for _, t := range p.texts {
 		var out strings.Builder
 		for end += len(t.text); len(fields) > 0 && fields[0][0] < end && f.writtenBytes <= maxFilledPartBytes; fields = fields[1:] {
@@ -96,7 +100,8 @@ func (f *templateFiller) fillParagraph(p templateParagraph) {
 			}
 			out.WriteString(escapeXML(content[at:from]))
 			f.writeLines(&out, lines, t, properties)
-			at, first = to, false
+			at = to
+			first = false
 		}
 		if at < end {
 			out.WriteString(escapeXML(content[at:end]))
@@ -132,7 +137,8 @@ func (f *templateFiller) fieldValueLines(field, before, after string, bulleted b
 		return []Line{plainLine(missingValuePlaceholder)}
 	}
 	f.filledFieldCount++
-	label, after := strings.TrimSpace(before), strings.TrimSpace(after)
+	label := strings.TrimSpace(before)
+	after = strings.TrimSpace(after)
 	if last := &lines[len(lines)-1]; len(last.Runs) == 1 && (after == "." || after == ";") {
 		last.Runs = []Run{{strings.TrimRight(last.plain(), ".;"), last.Runs[0].Bold, last.Runs[0].Italic}}
 	}

@@ -49,7 +49,8 @@ func scanParagraphs(part []byte, visit func(templateParagraph)) error {
 		} else if err != nil {
 			return ErrTemplate
 		}
-		to, top := int(d.InputOffset()), &stack[len(stack)-1]
+		to := int(d.InputOffset())
+		top := &stack[len(stack)-1]
 		switch token := token.(type) {
 		case xml.StartElement:
 			stack = append(stack, openElement{name: token.Name, from: from, properties: span{to, to}})

@@ -67,7 +67,8 @@ func TestPDFIsCompactedIfThatSavesTheSignaturePage(t *testing.T) {
 	saved := 0
 	for n := 8; n < 26; n++ {
 		p := documentWithBlocksAfterLines(n, Paragraph("Hết"))
-		usual, got := p.draw(typeset.Options{BodySize: p.fontSize()}, true), p.layOut(true)
+		usual := p.draw(typeset.Options{BodySize: p.fontSize()}, true)
+		got := p.layOut(true)
 		if got.Pages() < usual.Pages() {
 			saved++
 		} else if got.Y() != usual.Y() {
@@ -83,7 +84,8 @@ func TestPDFLabelNeverEndsPage(t *testing.T) {
 	prereq.RequirePrograms(t, "pdftotext")
 	label := Text{Runs: []Run{{Text: "Kết luận:", Bold: true}}}
 	for n := 21; n < 26; n++ {
-		if first := pageTexts(t, documentWithBlocksAfterLines(n, label, Paragraph("Một."), Paragraph("Hết")))[0]; strings.HasSuffix(strings.TrimSpace(first), ":") {
+		first := pageTexts(t, documentWithBlocksAfterLines(n, label, Paragraph("Một."), Paragraph("Hết")))[0]
+		if strings.HasSuffix(strings.TrimSpace(first), ":") {
 			t.Errorf("after %d lines, the label ends the page", n)
 		}
 	}
@@ -95,7 +97,8 @@ func TestDOCXKeepsLabelsAndSignaturesWithText(t *testing.T) {
 	paragraph := regexp.MustCompile(`<w:p>.*?</w:p>`)
 	for name, ending := range sampleBlocksBeforeSignatures {
 		all := paragraph.FindAllString(readXMLPart(t, docx(t, documentWithBlocksAfterLines(1, Paragraph("Như sau:"), ending, BlankLines(1))), "word/document.xml"), -1)
-		if at := slices.IndexFunc(all, func(p string) bool { return strings.Contains(p, "Như sau:") }); !strings.Contains(all[at], "<w:keepNext/>") {
+		at := slices.IndexFunc(all, func(p string) bool { return strings.Contains(p, "Như sau:") })
+		if !strings.Contains(all[at], "<w:keepNext/>") {
 			t.Errorf("%s: the label may end a page", name)
 		}
 		all = paragraph.FindAllString(readXMLPart(t, docx(t, documentWithBlocksAfterLines(1, ending)), "word/document.xml"), -1)

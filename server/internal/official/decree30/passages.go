@@ -139,7 +139,8 @@ func (s textFieldRef) set(content string) {
 	}
 	*s.lines = nil
 	for line := range strings.Lines(content) {
-		if line = strings.TrimSpace(line); line != "" {
+		line = strings.TrimSpace(line)
+		if line != "" {
 			*s.lines = append(*s.lines, line)
 		}
 	}
@@ -235,7 +236,9 @@ func replaceText(b Block, content string) (out []Block) {
 // as long as the edited text still starts with their text. The remaining text gets the style of the last old run.
 func reuseRunStyles(runs []Run, content string) (out []Run) {
 	for len(runs) > 1 && runs[0].Text != "" && strings.HasPrefix(content, runs[0].Text) {
-		out, content, runs = append(out, runs[0]), content[len(runs[0].Text):], runs[1:]
+		out = append(out, runs[0])
+		content = content[len(runs[0].Text):]
+		runs = runs[1:]
 	}
 	last := runs[len(runs)-1]
 	return append(out, Run{content, last.Bold, last.Italic})

@@ -39,7 +39,8 @@ func TestPassageIDsAreStable(t *testing.T) {
 			t.Errorf("%s has another name behind another vote", id)
 		}
 	}
-	if p.Kind = ""; slices.Contains(passageIDs(p), "kind") {
+	p.Kind = ""
+	if slices.Contains(passageIDs(p), "kind") {
 		t.Error("a letter, which names no kind, has a blank for one")
 	}
 }
@@ -68,7 +69,8 @@ func TestWithEdits(t *testing.T) {
 	if got := p.Passages(); !slices.Equal(got, from) {
 		t.Error("the paper of before has changed")
 	}
-	if text := readXMLPart(t, docx(t, now), "word/document.xml"); !strings.Contains(text, "Thêm vào") || strings.Contains(text, "Không có") {
+	text := readXMLPart(t, docx(t, now), "word/document.xml")
+	if !strings.Contains(text, "Thêm vào") || strings.Contains(text, "Không có") {
 		t.Error("the file has other words than the paper")
 	}
 }
@@ -78,7 +80,8 @@ func TestAnyEditCanBeTypeset(t *testing.T) {
 		p := sampleDocument()
 		words := map[string]string{}
 		for _, x := range p.Passages() {
-			words[x.ID], words[protocol.AppendedPassageID(x.ID)] = text, text
+			words[x.ID] = text
+			words[protocol.AppendedPassageID(x.ID)] = text
 		}
 		now := p.WithEdits(words)
 		docx(t, now)

@@ -32,7 +32,8 @@ func (p Document) layOut(leaveBlanks bool) *typeset.Doc {
 		Margins: [4]float64{marginTop, marginRight, marginBottom, marginLeft}}
 	d := p.draw(options, leaveBlanks)
 	if d.SignatureMoved() {
-		options.BodySize, options.SingleSpaced = minBodyFontSize, true
+		options.BodySize = minBodyFontSize
+		options.SingleSpaced = true
 		if compact := p.draw(options, leaveBlanks); compact.Pages() < d.Pages() {
 			return compact
 		}
@@ -47,7 +48,8 @@ func (p Document) draw(options typeset.Options, leaveBlanks bool) *typeset.Doc {
 	if p.Kind == "" {
 		head.Subject = sanitizeAll(p.Subject)
 	}
-	if d.DrawLetterhead(head); p.Kind != "" {
+	d.DrawLetterhead(head)
+	if p.Kind != "" {
 		d.Title(typeset.Sanitize(p.Kind), sanitizeAll(p.Subject)...)
 	}
 	for _, b := range p.blocks() {
@@ -83,7 +85,8 @@ func drawBlock(d *typeset.Doc, b Block) {
 	case Table:
 		t := typeset.Table{Size: tableFontSize, PlainHeader: true}
 		if b.IsForSigning {
-			t.MinRowHeight, t.KeepTogether = signingRowHeight, true
+			t.MinRowHeight = signingRowHeight
+			t.KeepTogether = true
 		}
 		for _, c := range b.Columns {
 			t.Columns = append(t.Columns, typeset.Column{Title: typeset.Sanitize(c.Title), Width: c.Width, Align: map[bool]string{true: "C"}[c.Center]})

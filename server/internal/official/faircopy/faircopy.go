@@ -89,7 +89,8 @@ func Read(pages []Page, form Form) *Text {
 		if !dots.MatchString(w.text) || t.isAfterSignatures(w) {
 			continue
 		}
-		before, after := t.body[max(0, i-3):i].String()+" ", " "+t.body[i+1:min(len(t.body), i+4)].String()
+		before := t.body[max(0, i-3):i].String() + " "
+		after := " " + t.body[i+1:min(len(t.body), i+4)].String()
 		for _, at := range blanksIn(before, w.text, after) {
 			rest := w.text[at[1]:] + after
 			t.blanks = append(t.blanks, blank{word: i, from: at[0], to: at[1],
@@ -118,27 +119,37 @@ func (t *Text) around(b blank) string {
 // CheckSameWords returns a *Refusal unless t has the words of the adopted text. They may differ only in layout, in the
 // letterhead and signature blocks, and in up to official.MaxFillText runes for each blank of the adopted text.
 func (t *Text) CheckSameWords(adopted *Text) error {
-	rest, blanks, slack := strings.ReplaceAll(t.body.String(), " ", ""), adopted.blanks, 0
+	rest := strings.ReplaceAll(t.body.String(), " ", "")
+	blanks := adopted.blanks
+	slack := 0
 	var open blank // the blank before the next piece
 	// match consumes a piece of the adopted text.
 	match := func(piece string) bool {
 		filled, after, ok := strings.Cut(rest, piece)
 		if piece != "" {
-			ok, rest, slack = ok && utf8.RuneCountInString(filled) <= slack && !open.changesDecision(filled), after, 0
+			ok = ok && utf8.RuneCountInString(filled) <= slack && !open.changesDecision(filled)
+			rest = after
+			slack = 0
 			open = blank{}
 		}
 		return ok
 	}
 	piece := ""
 	for i, w := range adopted.body {
-		from, ok := 0, true
+		from := 0
+		ok := true
 		for ; len(blanks) > 0 && blanks[0].word == i; blanks = blanks[1:] {
 			ok = ok && match(piece+w.text[from:blanks[0].from])
-			piece, from, slack, open = "", blanks[0].to, slack+official.MaxFillText, blanks[0]
+			piece = ""
+			from = blanks[0].to
+			slack = slack + official.MaxFillText
+			open = blanks[0]
 		}
 		const enoughToFindAfterBlank = 30 // bytes
-		if piece += w.text[from:]; slack == 0 || len(piece) > enoughToFindAfterBlank || i == len(adopted.body)-1 {
-			ok, piece = ok && match(piece), ""
+		piece += w.text[from:]
+		if slack == 0 || len(piece) > enoughToFindAfterBlank || i == len(adopted.body)-1 {
+			ok = ok && match(piece)
+			piece = ""
 		}
 		if !ok {
 			return &Refusal{protocol.CodeTextNotAdopted, excerpt(adopted.body[:i].String(), adopted.body[i:].String())}

@@ -43,10 +43,12 @@ func (t *Text) findHead() {
 			t.draftTitle = c
 			c[:2].markAsForm()
 		case t.number == nil && numberLine.MatchString(c.String()) && strings.ContainsAny(c.String(), ":/"):
-			t.number, end = c, i
+			t.number = c
+			end = i
 			c.markAsForm()
 		case t.date == nil && dateLine.MatchString(c.String()) && c.center() > 0.55*float64(t.pages[0].Size.W):
-			t.date, end = c, cmp.Or(end, i)
+			t.date = c
+			end = cmp.Or(end, i)
 			c.markAsForm()
 		}
 	}
@@ -146,7 +148,8 @@ func distantName(title span, cells []span) span {
 // matches reports whether the block has the title or the name of one of the signers, and whether it has both.
 func (b block) matches(signers ...decree30.Signature) (either, both bool) {
 	for _, s := range signers {
-		either, both = either || b.names(s) || b.states(s), both || b.names(s) && b.states(s)
+		either = either || b.names(s) || b.states(s)
+		both = both || b.names(s) && b.states(s)
 	}
 	return either, both
 }
@@ -166,7 +169,8 @@ func (t *Text) findBlocks() {
 	var cells []span
 	recipientsTop := map[int]float64{} // by page
 	for _, row := range t.rows {
-		if cells = append(cells, row.cells()...); strings.HasPrefix(strings.ToLower(row.String()), "nơi nhận") {
+		cells = append(cells, row.cells()...)
+		if strings.HasPrefix(strings.ToLower(row.String()), "nơi nhận") {
 			recipientsTop[row[0].page] = row[0].top
 		}
 	}

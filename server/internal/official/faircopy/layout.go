@@ -83,7 +83,8 @@ func (l *layout) cover(a area) { l.draw(a.page, []pades.Rect{l.rect(a)}) }
 
 // write draws one line of text in the middle of an area.
 func (l *layout) write(a area, t pades.Text) {
-	t.Rect, t.Size = l.rect(a.padded(0, (lineHeight-a.height)/2)), cmp.Or(t.Size, fontSize)
+	t.Rect = l.rect(a.padded(0, (lineHeight-a.height)/2))
+	t.Size = cmp.Or(t.Size, fontSize)
 	l.draw(a.page, nil, t)
 }
 
@@ -128,7 +129,8 @@ func (l *layout) placeNumberAndDate() {
 // placeLine replaces a line of the letterhead. Every second part is not written, and gives an anchor its width.
 func (l *layout) placeLine(old span, column float64, style string, parts []string, anchors ...*official.Anchor) {
 	pageWidth, _ := l.size(1)
-	center, middle := column*pageWidth, margin-0.8*lineHeight
+	center := column * pageWidth
+	middle := margin - 0.8*lineHeight
 	if old != nil {
 		l.cover(old.area().padded(2, 1))
 		center, middle = old.center(), old.middle()
@@ -136,7 +138,8 @@ func (l *layout) placeLine(old span, column float64, style string, parts []strin
 	widthOf := func(s string) float64 { return l.metrics.TextWidth(s, style, fontSize) * pointsPerMillimetre }
 	a := area{page: 1, left: center - widthOf(strings.Join(parts, ""))/2, top: middle - lineHeight/2, height: lineHeight}
 	for i, part := range parts {
-		if a.left, a.width = a.left+a.width, widthOf(part); i%2 == 1 {
+		a.left, a.width = a.left+a.width, widthOf(part)
+		if i%2 == 1 {
 			*anchors[i/2] = l.anchor(a)
 		} else {
 			l.write(a.padded(1, 0), pades.Text{Text: part, Italic: style == "I"})
@@ -184,7 +187,8 @@ func (l *layout) placeSignatures() error {
 		return err
 	}
 	seal := area{right.page, right.left + right.width/3 - sealDiameter, right.top + (right.height-sealDiameter)/2, sealDiameter, sealDiameter}
-	l.anchors.Chair, l.anchors.Seal = l.anchor(right), l.anchor(seal)
+	l.anchors.Chair = l.anchor(right)
+	l.anchors.Seal = l.anchor(seal)
 	if l.form.Left.Name == "" {
 		return nil
 	}
@@ -236,10 +240,12 @@ func (l *layout) isEmptyBelow(name span) bool {
 
 // addBlock draws a signature block below the last line, or on a new page if there is no space or the last page is a scan.
 func (l *layout) addBlock(s decree30.Signature, column float64) area {
-	page, top := len(l.pages)+1, margin
+	page := len(l.pages) + 1
+	top := margin
 	if _, height := l.size(len(l.pages)); len(l.body) > 0 && l.body.last().page == len(l.pages) {
 		if end := l.body.last().bottom + lineHeight; end+(org.MaxCapacityLines+1)*lineHeight+signatureSpace < height-margin {
-			page, top = len(l.pages), end
+			page = len(l.pages)
+			top = end
 		}
 	}
 	width, _ := l.size(page)

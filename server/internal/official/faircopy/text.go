@@ -91,7 +91,8 @@ func rowsOf(p Page, number int) (rows []span) {
 	slices.SortStableFunc(lines, func(a, b span) int { return cmp.Compare(a.middle(), b.middle()) })
 	for len(lines) > 0 {
 		n := linesInFirstRow(lines)
-		rows, lines = append(rows, slices.Concat(lines[:n]...)), lines[n:]
+		rows = append(rows, slices.Concat(lines[:n]...))
+		lines = lines[n:]
 	}
 	for i, row := range rows {
 		slices.SortStableFunc(row, func(a, b *word) int { return cmp.Compare(a.left, b.left) })
@@ -106,10 +107,12 @@ func rowsOf(p Page, number int) (rows []span) {
 // linesInFirstRow counts the lines, sorted from top to bottom, that form the first row. The row ends at the widest gap
 // within rowTolerance, so that a column at another height cannot separate the two parts of a line with a blank.
 func linesInFirstRow(lines []span) int {
-	count, widest := 0, 0.0
+	count := 0
+	widest := 0.0
 	for i := 1; i < len(lines); i++ {
 		if gap := lines[i].middle() - lines[i-1].middle(); gap >= widest {
-			count, widest = i, gap
+			count = i
+			widest = gap
 		}
 		if lines[i].middle()-lines[0].middle() > rowTolerance {
 			return count
@@ -125,7 +128,9 @@ func withGapsAsDots(row span) (out span) {
 	for i, w := range row {
 		if i > 0 && w.left-row[i-1].right >= blankGap && aroundEmptyBlank.MatchString(row[i-1:i+1].String()) {
 			gap := *w
-			gap.text, gap.left, gap.right = "…", row[i-1].right+1, w.left-1
+			gap.text = "…"
+			gap.left = row[i-1].right + 1
+			gap.right = w.left - 1
 			out = append(out, &gap)
 		}
 		out = append(out, w)
@@ -157,7 +162,8 @@ func blanksIn(before, s, after string) [][]int {
 // excerpt returns the end of before and the start of after, to show a person a place in a text.
 func excerpt(before, after string) string {
 	const wordsBefore, wordsAfter = 6, 5
-	left, right := strings.Fields(before), strings.Fields(dots.ReplaceAllString(after, "…"))
+	left := strings.Fields(before)
+	right := strings.Fields(dots.ReplaceAllString(after, "…"))
 	return shorten(strings.Join(slices.Concat(left[max(0, len(left)-wordsBefore):], right[:min(len(right), wordsAfter)]), " "))
 }
 

@@ -23,7 +23,8 @@ func WriteAccountList(w io.Writer, list protocol.AccountList, translate func(key
 	}
 	rows := [][]string{header}
 	for _, a := range list.Accounts {
-		state, secondFactor := translate("account_list.active"), ""
+		state := translate("account_list.active")
+		secondFactor := ""
 		if a.Locked {
 			state = translate("account_list.locked")
 		}

@@ -36,7 +36,9 @@ func (s MeetingData) AttendanceList() (decree30.Document, error) {
 	if n == 1 {
 		return out, nil
 	}
-	out.Title, out.Subject, out.Body = "Danh sách điểm danh "+s.Meeting.Title, []string{s.Meeting.Title}, nil
+	out.Title = "Danh sách điểm danh " + s.Meeting.Title
+	out.Subject = []string{s.Meeting.Title}
+	out.Body = nil
 	for _, sitting := range s.Meeting.Sittings {
 		heading := decree30.Heading{Text: fmt.Sprint("Buổi ", sitting.Number), Level: 2}
 		blocks := append([]decree30.Block{heading}, s.Attendance(sitting).Document().Body...)

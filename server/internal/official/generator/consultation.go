@@ -139,7 +139,8 @@ func questionBlocks(n int, v meeting.Voting) []decree30.Block {
 
 // questionResult prints the figures and the outcome of a question, and who chose what.
 func (s MeetingData) questionResult(n int, v meeting.Voting) []decree30.Block {
-	r, members := v.Result, s.Meeting.Consultation.Members
+	r := v.Result
+	members := s.Meeting.Consultation.Members
 	out := append(questionBlocks(n, v),
 		paragraphPart("counts", fmt.Sprintf("Đồng ý: %d; không đồng ý: %d; ý kiến khác: %d; không có phiếu được tính: %d.",
 			r.For-len(r.SilentConsent), r.Against, r.Neutral, len(members)-r.Cast)),

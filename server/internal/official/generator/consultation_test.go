@@ -56,8 +56,12 @@ func TestSummaryNamesTheBodyAndExplainsAnUndecidedTie(t *testing.T) {
 	} {
 		data := sampleConsultation(t)
 		tied := &data.Meeting.Consultation.Questions[1].Result
-		result.Rule, result.Verdict, result.For, result.Against = tied.Rule, poll.Undecided, 2, 2
-		*tied, data.Meeting.Consultation.Body = result, official.CouncilBody
+		result.Rule = tied.Rule
+		result.Verdict = poll.Undecided
+		result.For = 2
+		result.Against = 2
+		*tied = result
+		data.Meeting.Consultation.Body = official.CouncilBody
 		doc, err := data.OpinionSummary()
 		for _, part := range []string{want, "Hội đồng nhân dân thành phố Hải Lam", "ngang nhau thì quyết định theo ý kiến của Chủ tịch"} {
 			if err != nil || !strings.Contains(plainText(doc), part) {

@@ -93,7 +93,8 @@ func (m *randomMeeting) correctRandomSpeaker() {
 	if len(notes) == 0 {
 		return
 	}
-	note, who := pick(m, notes...), m.anyMember()
+	note := pick(m, notes...)
+	who := m.anyMember()
 	if m.tryCommand(secretary, meeting.CorrectSpeaker{Item: item, Note: note.ID, Speaker: who.Person, Reason: "private-reason"}) != nil {
 		return
 	}

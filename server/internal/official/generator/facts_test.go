@@ -27,7 +27,8 @@ func runFactCases(t *testing.T, cases map[string]documentContentTestCase) {
 			if s.state.Phase != meeting.Closed {
 				s.at(26, 11, 0).mustExecute(s.state.Presiding, meeting.Close{})
 			}
-			documents, position := s.documentTextsByKind(), map[string]int{}
+			documents := s.documentTextsByKind()
+			position := map[string]int{}
 			data := s.data()
 			for _, item := range data.Meeting.Items {
 				data.Item = item.ID
@@ -75,7 +76,8 @@ func TestDocumentsStateTheDecisionThatWasTaken(t *testing.T) {
 		}, []string{"minutes: Đã hủy, không có kết quả. Lý do: Sai câu hỏi.", "resolution! mức phí mới"}},
 		"a written poll": {func(s *meetingScript) {
 			plan, _ := meeting.VoteTemplate(meeting.TemplateWrittenOpinions)
-			plan.Kind, plan.Question = meeting.Adoption, "Thông qua mức phí mới"
+			plan.Kind = meeting.Adoption
+			plan.Question = "Thông qua mức phí mới"
 			s.mustExecute(secretary, meeting.PrepareVote{Item: "fee", Vote: "v", Plan: plan})
 			s.cast("fee", "v", "000.000")
 			s.open("m1", "m2", "m3", "m4", "m5")
@@ -358,11 +360,15 @@ func TestDocumentsStateSecretAndRepeatedVotes(t *testing.T) {
 	runFactCases(t, map[string]documentContentTestCase{
 		"a second round for the remaining seat": {func(s *meetingScript) {
 			plan, _ := meeting.VoteTemplate(meeting.TemplateElection)
-			plan.Question, plan.Poll.MaxChoices, plan.Poll.Rule.Seats = "Bầu tổ thẩm định", 2, 2
+			plan.Question = "Bầu tổ thẩm định"
+			plan.Poll.MaxChoices = 2
+			plan.Poll.Rule.Seats = 2
 			plan.Poll.Options = []poll.Option{{Label: "Ông Giáp"}, {Label: "Bà Ất"}, {Label: "Ông Bính"}}
 			s.open(sevenMembers...).mustExecute(secretary, meeting.PrepareVote{Item: "fee", Vote: "v", Plan: plan})
 			countByHand(s, "v", poll.ManualTally{Counts: []int{7, 3, 3}})
-			plan.Poll.Options, plan.Poll.MaxChoices, plan.Poll.Rule.Seats = plan.Poll.Options[1:], 1, 1
+			plan.Poll.Options = plan.Poll.Options[1:]
+			plan.Poll.MaxChoices = 1
+			plan.Poll.Rule.Seats = 1
 			s.mustExecute(secretary, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "again"}, meeting.PrepareVote{Item: "fee", Vote: "again", Plan: plan})
 			countByHand(s, "again", poll.ManualTally{Counts: []int{4, 2}})
 		}, []string{"resolution: đối với: Ông Giáp", "resolution: Bà Ất", "notice: Ông Giáp", "minutes: số phiếu thu được 07 (bảy); số phiếu trắng 01 (một); Bà Ất: 04"}},
@@ -419,7 +425,8 @@ func TestDocumentsKeepTheFactsOfASitting(t *testing.T) {
 		}, []string{"minutes: (về lúc 09 giờ 00)"}},
 		"the next sitting is scheduled during this one": {func(s *meetingScript) {
 			next := s.open(sevenMembers...).state.Description
-			next.Place, next.Starts = "Hội trường", next.Starts.Add(24*time.Hour)
+			next.Place = "Hội trường"
+			next.Starts = next.Starts.Add(24 * time.Hour)
 			s.mustExecute(secretary, meeting.Describe{Description: next})
 			s.mustExecute(chairman, meeting.EndSitting{})
 			s.at(25, 8, 0).mustExecute(chairman, openSitting())

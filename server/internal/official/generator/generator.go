@@ -70,10 +70,12 @@ func (s MeetingData) VoteDocuments(itemID meeting.ItemID, voting meeting.Voting,
 		Meeting: s.Meeting.Title, Place: setting.Place,
 		Number: item.Number, Item: item.Title, Presiding: signer(setting.Chair), Secretary: signer(setting.Secretary), People: setting.People,
 		Voting: voting, Result: result, Digest: digest, Zone: s.Zone, Translate: s.translate, isCouncil: s.isCouncil()}
-	out.text, out.tellers = votedText(setting), s.tellersText(setting)
+	out.text = votedText(setting)
+	out.tellers = s.tellersText(setting)
 	for _, v := range item.Votes() {
 		if v.ID == voting.ID {
-			out.presentLabel, out.remarks = s.presentLabel(v), s.voteRemarks(v)
+			out.presentLabel = s.presentLabel(v)
+			out.remarks = s.voteRemarks(v)
 		}
 	}
 	out.remarks = append(s.rollRemarks(voting.Roll, result, setting.People), out.remarks...)
@@ -184,7 +186,8 @@ func (v Vote) resultRows() []resultRow {
 		l := resultRow{label: v.translatePhrase(o.LabelPhrase())}
 		if i < len(v.Result.Options) {
 			got := v.Result.Options[i]
-			l.count, l.grades = got.Count, got.Grades
+			l.count = got.Count
+			l.grades = got.Grades
 			switch {
 			case v.Voting.State == meeting.Annulled:
 			case got.Won && v.Voting.Plan.Kind == meeting.Election:

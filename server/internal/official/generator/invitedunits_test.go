@@ -18,7 +18,8 @@ func TestInvitationListsAUnitInsteadOfItsAttendees(t *testing.T) {
 		People:       map[meeting.PersonID]meeting.Participant{"an": {Person: "an", Name: "Lê Văn An"}, "chi": {Person: "chi", Name: "Vũ Thị Chi", WholeMeetingGuest: true}},
 		InvitedUnits: map[org.UnitID]meeting.UnitInvitation{"u": {Name: "Phòng Kinh tế", Attendees: named, Added: named}}}
 	doc, err := MeetingData{Meeting: record.BuildPlannedMeeting(s), Zone: time.UTC}.Invitation()
-	if got := fmt.Sprint(doc.Body); err != nil || !strings.Contains(got, "Lê Văn An;") || !strings.Contains(got, "- Đại diện Phòng Kinh tế.") || strings.Contains(got, "Chi") {
+	got := fmt.Sprint(doc.Body)
+	if err != nil || !strings.Contains(got, "Lê Văn An;") || !strings.Contains(got, "- Đại diện Phòng Kinh tế.") || strings.Contains(got, "Chi") {
 		t.Errorf("%s, %v", got, err)
 	}
 }

@@ -40,7 +40,8 @@ func (s MeetingData) Issuer() string { return cmp.Or(s.issuerName(official.Invit
 
 // head returns the heading of a kind of document. A zero day is left blank.
 func (s MeetingData) head(kind official.Kind, day time.Time) decree30.Head {
-	l, date := s.letterhead(kind), "ngày "+blank+" tháng "+blank+" năm 20"+blank
+	l := s.letterhead(kind)
+	date := "ngày " + blank + " tháng " + blank + " năm 20" + blank
 	if !day.IsZero() {
 		date = datefmt.LongDate(day.In(s.Zone))
 	}
@@ -66,8 +67,10 @@ func (s MeetingData) unnumberedLetterhead() typeset.Letterhead {
 
 // issue gives a document its recorded heading, signer and recipients. Without a recorded signer, it keeps doc.Right.
 func (s MeetingData) issue(kind official.Kind, doc decree30.Document, day time.Time) decree30.Document {
-	i, isDraft := s.issuing(kind), doc.Head.Draft
-	doc.Head, doc.Recipients = s.head(kind, day), nil
+	i := s.issuing(kind)
+	isDraft := doc.Head.Draft
+	doc.Head = s.head(kind, day)
+	doc.Recipients = nil
 	doc.Head.Draft = isDraft
 	if signer, ok := s.Office.People[i.Signer]; ok {
 		doc.Right = decree30.Signature{Name: signer.Name, Person: string(signer.ID)}

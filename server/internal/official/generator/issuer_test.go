@@ -46,7 +46,8 @@ func TestHeadingComesFromTheBodyAndNotFromTheRoom(t *testing.T) {
 	s := newCommune(t).open(sevenMembers...)
 	s.vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0000000")
 	data := s.data()
-	data.Room, data.Meeting.Body = "Phòng họp UBND phường Hòa An", official.CouncilBody
+	data.Room = "Phòng họp UBND phường Hòa An"
+	data.Meeting.Body = official.CouncilBody
 	want := "HỘI ĐỒNG NHÂN DÂN\nTHÀNH PHỐ HẢI LAM\n……/BB-HĐND\nHải Lam, ngày"
 	if got := s.protocolText(data, "fee", &data.Meeting.Items[0].Votes()[0]); !strings.HasPrefix(got, want) {
 		t.Errorf("the protocol does not start with %q:\n%s", want, got)

@@ -22,7 +22,8 @@ const matterPrefix = "matter"
 
 // countRound counts and announces a vote, and sometimes annuls it. It returns the result if that stands.
 func (m *randomMeeting) countRound(id meeting.VoteID, counts []int) poll.Result {
-	chair, item := m.state.Presiding, m.state.Current
+	chair := m.state.Presiding
+	item := m.state.Current
 	_ = m.tryCommand(chair, meeting.EnterManualTally{Item: item, Vote: id, Tally: poll.ManualTally{Counts: counts, Cast: 5, Chairman: -1}})
 	if m.tryCommand(chair, meeting.AnnounceVote{Item: item, Vote: id}) != nil {
 		return poll.Result{}
@@ -66,7 +67,9 @@ func (m *randomMeeting) holdElection() {
 
 func (m *randomMeeting) debateDraft() {
 	played := playedMatter{item: m.state.Current, name: m.uniqueText("draft")}
-	draft, version, amended := meeting.DocumentID(played.name), 1, 0
+	draft := meeting.DocumentID(played.name)
+	version := 1
+	amended := 0
 	if m.uploadDraft(draft, played.name) != nil {
 		return
 	}

@@ -22,13 +22,16 @@ func planOfKind(kind meeting.VoteKind, question string, draft meeting.DocumentID
 		p.Poll.MaxChoices, p.Poll.Rule.Seats = 2, 2
 		p.Poll.Options = []poll.Option{{Label: "Ông Giáp"}, {Label: "Bà Ất"}, {Label: "Ông Bính"}}
 	}
-	p.Kind, p.Question, p.About.Document = kind, question, draft
+	p.Kind = kind
+	p.Question = question
+	p.About.Document = draft
 	return p
 }
 
 // uploadDraft attaches a document to the running item, or adds a version to it.
 func (s *meetingScript) uploadDraft(id meeting.DocumentID, title string) error {
-	item, hash := s.state.Current, fmt.Sprintf("%064x", len(s.events))
+	item := s.state.Current
+	hash := fmt.Sprintf("%064x", len(s.events))
 	if _, exists := s.state.Contents[item].Document(id); exists {
 		return s.tryCommand(secretary, meeting.ReplaceDocument{Item: item, Document: id, Hash: hash, Name: "a.pdf", Pages: 1, Bytes: 1})
 	}
@@ -120,7 +123,8 @@ func TestNoticeAssignsTasksToTheAudienceOfTheirItem(t *testing.T) {
 
 func TestNoticeRepeatsATaskOnlyIfItSaysMoreThanTheConclusion(t *testing.T) {
 	const order = "Giao Phòng Kinh tế chủ trì, phối hợp với Công an xã lập dự toán, hoàn thành trước ngày 15/12."
-	economy, police := task.Party{Name: "Lê Văn D.", Unit: "Phòng Kinh tế"}, task.Party{Name: "Trần Thị An", Unit: "Công an xã"}
+	economy := task.Party{Name: "Lê Văn D.", Unit: "Phòng Kinh tế"}
+	police := task.Party{Name: "Trần Thị An", Unit: "Công an xã"}
 	for _, c := range []struct {
 		lead, helper          task.Party
 		due, conclusion, want string
@@ -133,7 +137,8 @@ func TestNoticeRepeatsATaskOnlyIfItSaysMoreThanTheConclusion(t *testing.T) {
 	} {
 		data := MeetingData{Tasks: []task.Task{{Description: order, Assignee: c.lead, Helpers: []task.Party{c.helper}, Due: c.due}}}
 		_, got, _ := strings.Cut(plainText(decree30.Document{Body: data.taskBlocks("", c.conclusion)}), " được giao:")
-		if got = strings.TrimSpace(got); got != c.want {
+		got = strings.TrimSpace(got)
+		if got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)
 		}
 	}
@@ -144,7 +149,8 @@ func TestNoticeMarksWhatChangedAfterTheConclusion(t *testing.T) {
 	if got := taskDetails(changed); got != " Chủ trì: Vũ Hà. Thời hạn: ngày 20/12/2026." {
 		t.Errorf("as assigned: %q", got)
 	}
-	changed.DueChanged, changed.FormerAssignees = true, []task.PersonID{"an"}
+	changed.DueChanged = true
+	changed.FormerAssignees = []task.PersonID{"an"}
 	got := plainText(decree30.Document{Body: MeetingData{Tasks: []task.Task{changed}}.taskBlocks("", "Lập dự toán.")})
 	if !strings.Contains(got, "“Lập dự toán”, sau khi giao, đã được chuyển cho đồng chí Vũ Hà chủ trì. Thời hạn (đã điều chỉnh") {
 		t.Errorf("extended and reassigned: %q", got)
@@ -154,7 +160,8 @@ func TestNoticeMarksWhatChangedAfterTheConclusion(t *testing.T) {
 	if got := withGuest.assigneeName(task.Party{Person: "ha", Name: "Vũ Hà"}); got != "Vũ Hà" {
 		t.Errorf("a guest is named %q", got)
 	}
-	if guest.Honorific = roster.Comrade; withGuest.nameWithHonorific(guest) != "đồng chí Vũ Hà" {
+	guest.Honorific = roster.Comrade
+	if withGuest.nameWithHonorific(guest) != "đồng chí Vũ Hà" {
 		t.Errorf("a guest who is recorded as a comrade is named %q", withGuest.nameWithHonorific(guest))
 	}
 }

@@ -18,7 +18,8 @@ var ErrNotHeld = errors.New("the meeting has not been held yet")
 // Minutes returns the minutes of the meeting, or of s.Item, following form 1.9 of Decree 30/2020. The text is the same
 // for every reader and has no private reasons for absence.
 func (s MeetingData) Minutes() (decree30.Document, error) {
-	m, sittings := s.Meeting, s.coveredSittings()
+	m := s.Meeting
+	sittings := s.coveredSittings()
 	if len(sittings) == 0 {
 		return decree30.Document{}, ErrNotHeld
 	}
@@ -34,7 +35,8 @@ func (s MeetingData) Minutes() (decree30.Document, error) {
 	if item, ok := m.Item(s.Item); ok {
 		title := item.Number + ". " + item.Title
 		out.Created = last.Started.In(s.Zone)
-		out.Title, out.Subject = "Biên bản "+title, append(out.Subject, "Nội dung "+title)
+		out.Title = "Biên bản " + title
+		out.Subject = append(out.Subject, "Nội dung "+title)
 		out.Body = append(out.Body, decree30.Heading{Text: "II. NỘI DUNG", Level: 1}, s.itemPart(item))
 	} else {
 		out.Body = append(out.Body, s.proceedingsBlocks()...)

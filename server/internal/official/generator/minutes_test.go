@@ -31,11 +31,13 @@ func TestDocumentsMatchGoldenFiles(t *testing.T) {
 			}
 			if dir := os.Getenv("PHONGHOP_PAPERS"); dir != "" {
 				var pdf bytes.Buffer
-				if err := errors.Join(paper.PDF(&pdf), os.WriteFile(filepath.Join(dir, name+".pdf"), pdf.Bytes(), 0o600), os.WriteFile(filepath.Join(dir, name+".docx"), docx.Bytes(), 0o600)); err != nil {
+				err := errors.Join(paper.PDF(&pdf), os.WriteFile(filepath.Join(dir, name+".pdf"), pdf.Bytes(), 0o600), os.WriteFile(filepath.Join(dir, name+".docx"), docx.Bytes(), 0o600))
+				if err != nil {
 					t.Fatal(err)
 				}
 			}
-			got, file := decree30test.DOCXText(t, docx.Bytes()), filepath.Join("testdata", name+".txt")
+			got := decree30test.DOCXText(t, docx.Bytes())
+			file := filepath.Join("testdata", name+".txt")
 			if *update {
 				if err := os.WriteFile(file, []byte(got), 0o600); err != nil {
 					t.Fatal(err)
@@ -69,7 +71,8 @@ func TestARestrictedItemHasItsOwnMinutes(t *testing.T) {
 		t.Errorf("the public minutes name the restricted item:\n%s", all)
 	}
 	s.Item = "c"
-	if own := words(); !strings.Contains(own, "3. Công tác nhân sự") || !strings.Contains(own, "Trần Thị An") || strings.Contains(own, "Lê Quốc Bình") || strings.Contains(own, "Dự toán") {
+	own := words()
+	if !strings.Contains(own, "3. Công tác nhân sự") || !strings.Contains(own, "Trần Thị An") || strings.Contains(own, "Lê Quốc Bình") || strings.Contains(own, "Dự toán") {
 		t.Errorf("the minutes of the item are\n%s", own)
 	}
 }

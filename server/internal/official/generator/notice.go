@@ -24,7 +24,8 @@ func (s MeetingData) ConclusionNotice() (decree30.Document, error) {
 	if len(m.Sittings) == 0 {
 		return decree30.Document{}, ErrNotHeld
 	}
-	chairs, subject := chairsOf(m.Sittings...), "Kết luận của chủ tọa"
+	chairs := chairsOf(m.Sittings...)
+	subject := "Kết luận của chủ tọa"
 	if len(chairs) == 1 {
 		subject = "Kết luận của " + s.nameWithHonorific(m.Sittings[len(m.Sittings)-1].LastChair())
 	}
@@ -53,7 +54,8 @@ func (s MeetingData) noticeBody() []decree30.Block {
 	out := []decree30.Block{decree30.Paragraph(s.noticeIntroText(sittings[0]))}
 	for i, sitting := range sittings[1:] {
 		text := s.noticeIntroText(sitting)
-		if before := sittings[i]; sitting.Place == before.Place && s.joinPeople(chairsOf(sitting), "") == s.joinPeople(chairsOf(before), "") {
+		before := sittings[i]
+		if sitting.Place == before.Place && s.joinPeople(chairsOf(sitting), "") == s.joinPeople(chairsOf(before), "") {
 			text = fmt.Sprintf("Buổi %d họp %s%s.", sitting.Number, datefmt.LongDate(sitting.Started.In(s.Zone)), s.noticeAttendanceText(sitting))
 		}
 		out = append(out, paragraphPart(fmt.Sprint("sitting ", sitting.Number), text))
@@ -165,7 +167,8 @@ func (s MeetingData) taskBlocks(item meeting.ItemID, conclusion string) (out []d
 		work := strings.TrimRight(strings.Join(strings.Fields(t.Description), " "), ".;")
 		details := taskDetails(t)
 		if t.IsStatedIn(conclusion) {
-			if label = "Bổ sung về nhiệm vụ được giao:"; details == "" && !isReassignedWithOldWording(t) {
+			label = "Bổ sung về nhiệm vụ được giao:"
+			if details == "" && !isReassignedWithOldWording(t) {
 				continue
 			}
 		}

@@ -26,7 +26,9 @@ func numberInWords(n int) string {
 // thousands part. The hundreds digit is then spelled out even if it is zero ("không trăm").
 func hundredsInWords(n int, afterThousands bool) string {
 	var parts []string
-	hundred, ten, one := n/100, n/10%10, n%10
+	hundred := n / 100
+	ten := n / 10 % 10
+	one := n % 10
 	if hundred > 0 || afterThousands {
 		parts = append(parts, digits[hundred], "trăm")
 	}

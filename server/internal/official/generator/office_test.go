@@ -91,7 +91,8 @@ func TestDOCXAndPDFHaveSameLayout(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	printed, worked := filepath.Join(dir, "printed.pdf"), filepath.Join(dir, "worked.docx")
+	printed := filepath.Join(dir, "printed.pdf")
+	worked := filepath.Join(dir, "worked.docx")
 	for file, write := range map[string]func(*bytes.Buffer) error{
 		printed: func(b *bytes.Buffer) error { return paper.PDF(b) }, worked: func(b *bytes.Buffer) error { return paper.DOCX(b) },
 	} {

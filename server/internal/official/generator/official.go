@@ -14,7 +14,8 @@ import (
 // The result is not labelled as a draft. If its kind is numbered, the number and the date are blank, whatever the draft
 // says: both are known only when the document enters the register. A correction names the version that it replaces.
 func (s MeetingData) ForApproval(doc decree30.Document, history official.Document) decree30.Document {
-	if doc.Head.Draft = false; history.Kind.IsNumbered() {
+	doc.Head.Draft = false
+	if history.Kind.IsNumbered() {
 		doc.Head = s.head(history.Kind, time.Time{})
 	}
 	if note := s.ReplacementNote(history); note != "" {

@@ -235,7 +235,9 @@ func (o WrittenOpinionReport) drawTable(d *typeset.Doc) {
 	all := o.respondents()
 	rows := make([]typeset.Row, len(all))
 	for i, who := range all {
-		choice, remark, when := "Chưa có ý kiến", "", ""
+		choice := "Chưa có ý kiến"
+		remark := ""
+		when := ""
 		if b, given := o.Voting.Choices.Get(who); given {
 			choice, remark = o.choiceText(who), b.Remark
 		}

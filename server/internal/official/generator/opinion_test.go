@@ -18,7 +18,8 @@ func sampleOpinion(t *testing.T) WrittenOpinionReport {
 	v := sampleVote(t, poll.NamesShownAfterResult, 12, 3, 2)
 	plan, _ := meeting.VoteTemplate(meeting.TemplateWrittenOpinions)
 	plan.Question = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc của Ủy ban nhân dân thành phố"
-	v.Voting.Plan, v.Voting.Roll.Absent = plan, nil
+	v.Voting.Plan = plan
+	v.Voting.Roll.Absent = nil
 	v.Voting.Deadline = v.Voting.Opened.Add(72 * time.Hour)
 	o := WrittenOpinionReport{Vote: v, Document: "Dự thảo Quyết định", Times: map[meeting.PersonID]time.Time{}}
 	for i, id := range o.votersWithPublicBallots() {
@@ -95,7 +96,8 @@ func TestEachRespondentHasAForm(t *testing.T) {
 func TestTheSummaryNamesWhoHasNotAnswered(t *testing.T) {
 	o := sampleOpinion(t)
 	full := renderPDF(t, func(b *bytes.Buffer) error { return o.Summary(b) })
-	if got := o.countsSentence(); got != "Số phiếu gửi đi: 19. Số phiếu nhận về: 17, trong đó Đồng ý: 12; Không đồng ý: 3; Ý kiến khác: 2. Chưa có ý kiến: 2." {
+	got := o.countsSentence()
+	if got != "Số phiếu gửi đi: 19. Số phiếu nhận về: 17, trong đó Đồng ý: 12; Không đồng ý: 3; Ý kiến khác: 2. Chưa có ý kiến: 2." {
 		t.Errorf("counts: %s", got)
 	}
 	if all := o.respondents(); len(all) != 19 {
@@ -118,7 +120,8 @@ func TestOpinionDocumentsRefuseOtherVotes(t *testing.T) {
 		}
 	}
 	o = sampleOpinion(t)
-	o.Voting.Choices, o.Result = meeting.PersonMap[poll.Ballot]{}, poll.Result{}
+	o.Voting.Choices = meeting.PersonMap[poll.Ballot]{}
+	o.Result = poll.Result{}
 	for name, err := range map[string]error{"forms": o.Forms(&bytes.Buffer{}), "summary": o.Summary(&bytes.Buffer{})} {
 		if !errors.Is(err, ErrNoResult) {
 			t.Errorf("%s before the count: %v", name, err)

@@ -43,7 +43,8 @@ func (s MeetingData) PackCover(w io.Writer, entries []PackEntry, madeBy string, 
 	d.Paragraph("Chân mỗi trang ghi số hiệu tài liệu và số trang, đúng như số trang trên màn hình.", typeset.ParagraphStyle{Size: 12, Style: "I", Align: "C", After: 5})
 	places := make([]typeset.Anchor, len(entries))
 	for i, e := range entries {
-		text, style := typeset.Sanitize(e.Title), typeset.ParagraphStyle{Size: 13, Align: "L", Hang: 7 * float64(e.Level)}
+		text := typeset.Sanitize(e.Title)
+		style := typeset.ParagraphStyle{Size: 13, Align: "L", Hang: 7 * float64(e.Level)}
 		if e.IsItem {
 			text = "**" + text + "**"
 			d.EnsureSpace(4 * typeset.LineHeight(style.Size)) // stays with its first document
@@ -86,7 +87,8 @@ func (s MeetingData) PaperForms(w io.Writer, votes []PaperVote, at time.Time) er
 	start(attendanceTitle)
 	s.drawAttendanceSheet(d)
 	var unplanned meeting.VotePlan
-	unplanned.Poll.Method, unplanned.Poll.Options = poll.Approve, poll.StandardAnswers(poll.AnswerSetLaw, false)
+	unplanned.Poll.Method = poll.Approve
+	unplanned.Poll.Options = poll.StandardAnswers(poll.AnswerSetLaw, false)
 	votes = append(slices.Clone(votes), PaperVote{ItemNumber: blank, Plan: unplanned})
 	d.NewPage()
 	start("BẢNG GHI KẾT QUẢ BIỂU QUYẾT")
@@ -176,7 +178,8 @@ func drawQuestion(d *typeset.Doc, question string) {
 
 // drawOptionTable prints a row for each option, with an empty cell for each grade, or else with one under emptyColumn.
 func (s MeetingData) drawOptionTable(d *typeset.Doc, plan meeting.VotePlan, emptyColumn string) {
-	p, columns := plan.Poll, []typeset.Column{{Title: optionColumnTitle(plan, "Phương án"), Width: 3}}
+	p := plan.Poll
+	columns := []typeset.Column{{Title: optionColumnTitle(plan, "Phương án"), Width: 3}}
 	for _, grade := range p.Grades {
 		columns = append(columns, typeset.Column{Title: typeset.Sanitize(grade.LabelPhrase().Render(s.Translate)), Width: 1.2})
 	}

@@ -31,7 +31,9 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup 
 			out.Blocks = append(out.Blocks, decree30.Paragraph(text))
 		}
 		if sitting.MemberCount > maxMembersListedByName {
-			out.Blocks, members, absent = append(out.Blocks, s.attendanceAsCount(sitting)...), nil, nil
+			out.Blocks = append(out.Blocks, s.attendanceAsCount(sitting)...)
+			members = nil
+			absent = nil
 		}
 	}
 	for _, list := range []struct {
@@ -155,7 +157,8 @@ func phoneNote(a record.Attendee) string {
 // attendanceAtOpeningText states how many members were present at the opening, or returns "" if the body has no
 // members.
 func (s MeetingData) attendanceAtOpeningText(sitting record.Sitting) string {
-	q, verb := sitting.Opening, "có"
+	q := sitting.Opening
+	verb := "có"
 	if q.Members == 0 {
 		return ""
 	}

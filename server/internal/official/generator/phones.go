@@ -29,7 +29,8 @@ func (p ContactList) XLSX(w io.Writer) error {
 			continue
 		}
 		n++
-		c, reply := p.Contacts[id], replyText(p.Meeting.RSVPs[id])
+		c := p.Contacts[id]
+		reply := replyText(p.Meeting.RSVPs[id])
 		if absentee, ok := p.Meeting.Person(who.StandInFor); ok {
 			reply = "Dự thay " + absentee.Name
 		}

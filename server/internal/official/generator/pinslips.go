@@ -57,7 +57,8 @@ func (s PINSlips) PDF(w io.Writer) error {
 
 func (s PINSlips) draw(d *typeset.Doc, p PINSlip, x, y float64) {
 	d.DrawCutOutRectangle(x, y, slipWidth, slipHeight)
-	left, wide := x+slipPadding, slipWidth-2*slipPadding
+	left := x + slipPadding
+	wide := slipWidth - 2*slipPadding
 	top := y + 4
 	line := func(text, style string, size, width float64, limit int) {
 		for _, l := range wrapToWidth(d, text, style, size, width, limit) {
@@ -81,7 +82,8 @@ func (s PINSlips) draw(d *typeset.Doc, p PINSlip, x, y float64) {
 
 // wrapToWidth wraps text into at most limit lines of the given width, ending with an ellipsis if it is too long.
 func wrapToWidth(d *typeset.Doc, text, style string, size, width float64, limit int) (lines []string) {
-	if lines = d.WrapText(text, style, size, width); len(lines) > limit {
+	lines = d.WrapText(text, style, size, width)
+	if len(lines) > limit {
 		lines = append(lines[:limit-1], lines[limit-1]+" …")
 	}
 	return lines

@@ -36,7 +36,8 @@ func (s MeetingData) itemPart(item record.Item) decree30.BlockGroup {
 	}
 	out.Blocks = append(append(out.Blocks, s.entriesIntro(item)...), s.entryBlocks(entries)...)
 	out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "concluded", Blocks: s.conclusionBlocks(item.Conclusion)})
-	if last := indexOfPostponementOrWithdrawal(item); last > 0 && len(s.Meeting.Sittings) > 1 && item.Entries[last].Sitting != item.Entries[last-1].Sitting {
+	last := indexOfPostponementOrWithdrawal(item)
+	if last > 0 && len(s.Meeting.Sittings) > 1 && item.Entries[last].Sitting != item.Entries[last-1].Sitting {
 		out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "outcome sitting", Blocks: []decree30.Block{sittingLine(item.Entries[last].Sitting)}})
 	}
 	if text := s.outcomeText(item); text != "" {
@@ -49,7 +50,8 @@ func (s MeetingData) itemPart(item record.Item) decree30.BlockGroup {
 // explains a heading with nothing below it.
 func (s MeetingData) entriesIntro(item record.Item) []decree30.Block {
 	if len(item.Entries) > 0 {
-		if first := item.Entries[0].Speech; first != nil && first.Speaker.Name == "" && item.Reporter.Name != "" && len(s.Meeting.Sittings) == 1 {
+		first := item.Entries[0].Speech
+		if first != nil && first.Speaker.Name == "" && item.Reporter.Name != "" && len(s.Meeting.Sittings) == 1 {
 			return []decree30.Block{paragraphPart("notes", s.terms("Ghi nhận tại phiên họp:"))}
 		}
 		return nil
@@ -123,7 +125,8 @@ func reasonText(reason string) string {
 // entryBlocks converts the recorded entries to blocks of text, in order. If the meeting has several sittings, a line of
 // text introduces each sitting.
 func (s MeetingData) entryBlocks(entries []record.Entry) (out []decree30.Block) {
-	sitting, used := 0, map[string]bool{}
+	sitting := 0
+	used := map[string]bool{}
 	add := func(id string, blocks ...decree30.Block) {
 		for used[id] {
 			id += "+"
@@ -162,7 +165,8 @@ func sittingLine(number int) decree30.Block {
 }
 
 func (s MeetingData) speechBlocks(speech record.Speech) []decree30.Block {
-	intro, verb := "- "+s.capitalizedNameWithHonorific(speech.Speaker), " phát biểu"
+	intro := "- " + s.capitalizedNameWithHonorific(speech.Speaker)
+	verb := " phát biểu"
 	if speech.IsAnswer {
 		verb = " trả lời"
 	}
@@ -184,7 +188,8 @@ func (s MeetingData) speechBlocks(speech record.Speech) []decree30.Block {
 func punctuate(text string) string {
 	lines := strings.Split(text, "\n")
 	for i, line := range lines {
-		if line = strings.TrimSpace(line); line != "" && !strings.ContainsAny(line[len(line)-1:], ".!?:;,") && !strings.HasSuffix(line, "…") {
+		line = strings.TrimSpace(line)
+		if line != "" && !strings.ContainsAny(line[len(line)-1:], ".!?:;,") && !strings.HasSuffix(line, "…") {
 			lines[i] = line + "."
 		}
 	}
@@ -340,7 +345,8 @@ func (s MeetingData) presentLabel(v record.Vote) string {
 }
 
 func (s MeetingData) voteCounts(v record.Vote) []string {
-	w, r := s.voteOutcomeFor(v), v.Result
+	w := s.voteOutcomeFor(v)
+	r := v.Result
 	counts := []string{s.terms("tổng số thành viên ") + formatCount(r.Members)}
 	if v.Plan.InAdvance {
 		counts = append(counts, "số phiếu gửi đi "+formatCount(r.Voters), "số phiếu nhận về "+formatCount(r.Cast+r.InvalidBallots))

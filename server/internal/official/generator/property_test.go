@@ -53,7 +53,9 @@ func (m *randomMeeting) recordActivePerson(who meeting.PersonID) {
 
 func (m *randomMeeting) step() {
 	m.now = m.now.Add(pick(m, 0, time.Second, 5*time.Minute))
-	chair, item, person := m.state.Presiding, pick[meeting.ItemID](m, "fee", "road", "staff"), m.anyMember()
+	chair := m.state.Presiding
+	item := pick[meeting.ItemID](m, "fee", "road", "staff")
+	person := m.anyMember()
 	switch pick(m, "item", "speech", "vote", "presence", "people", "chair", "item", "sitting", "question", "vote", "presence", "conclusion", "correction", "matter") {
 	case "matter":
 		m.holdElection()
@@ -67,7 +69,8 @@ func (m *randomMeeting) step() {
 		_ = m.tryCommand(secretary, meeting.RecordPresence{People: people, As: pick(m, attendance.Present, attendance.Present, attendance.Left, attendance.Absent, attendance.AttendsByPhone)})
 	case "people":
 		if person.Order > 2 {
-			person.Member, person.Position = pick(m, true, true, false), pick(m, "Ủy viên", "Trưởng phòng")
+			person.Member = pick(m, true, true, false)
+			person.Position = pick(m, "Ủy viên", "Trưởng phòng")
 			_ = m.tryCommand(secretary, pick[meeting.Command](m, meeting.SetParticipant{Participant: person}, meeting.RemoveParticipant{Person: person.Person},
 				meeting.GiveRSVP{Person: person.Person, Reply: meeting.Absent, Reason: "private-reason"}))
 		}
@@ -113,7 +116,8 @@ func (m *randomMeeting) openOrEndSitting() {
 // holdVote runs a vote made from a random template, by ballots or by show of hands. It then announces the result or
 // cancels the vote.
 func (m *randomMeeting) holdVote(item meeting.ItemID) {
-	plan, id := pick(m, meeting.VoteTemplates()...), meeting.VoteID(m.uniqueText("vote"))
+	plan := pick(m, meeting.VoteTemplates()...)
+	id := meeting.VoteID(m.uniqueText("vote"))
 	var options []string
 	if plan.Poll.Method != poll.Approve {
 		options = []string{"Phương án một", "Phương án hai"}
@@ -127,7 +131,8 @@ func (m *randomMeeting) holdVote(item meeting.ItemID) {
 	if plan.Poll.Mode == poll.Secret {
 		figures := poll.ManualTally{Counts: []int{4, 1, 0}[:max(len(options), len(plan.Poll.Options))], Cast: 5, Chairman: -1}
 		if plan.Poll.Method == poll.Grade {
-			figures.Counts, figures.Grades = nil, [][]int{{3, 1, 1}, {0, 1, 4}}
+			figures.Counts = nil
+			figures.Grades = [][]int{{3, 1, 1}, {0, 1, 4}}
 		}
 		_ = m.tryCommand(chair, meeting.EnterManualTally{Item: item, Vote: id, Tally: figures})
 	} else if m.tryCommand(chair, meeting.OpenVote{Item: item, Vote: id}) == nil {
@@ -200,7 +205,8 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 	seed := 0 // fixed seeds, so that the coverage does not depend on luck
 	for _, name := range []string{"recusal, lenient true", "recusal, lenient false", "annulled", "winner 2", "adopted, amended in version 1"} {
 		for ; !reached[name]; seed++ {
-			if rapid.Custom(play).Example(seed); seed == 200 {
+			rapid.Custom(play).Example(seed)
+			if seed == 200 {
 				t.Fatalf("the generator never reached the case %q", name)
 			}
 		}
@@ -220,13 +226,15 @@ func (m *randomMeeting) checkAttendance(documents map[string]string) {
 	minutes, _, _ := strings.Cut(documents["minutes"], "II. CHƯƠNG TRÌNH")
 	sections := sittingHeading.Split(minutes, -1)
 	sections = sections[len(sections)-len(m.activePeopleBySitting):]
-	data, inNotice := m.data(), attendingRatio.FindAllStringSubmatch(documents["notice"], -1)
+	data := m.data()
+	inNotice := attendingRatio.FindAllStringSubmatch(documents["notice"], -1)
 	for i, section := range sections {
 		lists := map[string]string{}
 		for _, match := range listHeading.FindAllStringSubmatch(section, -1) {
 			lists[match[1]] = match[2]
 		}
-		present, absent := strings.Count(lists["Thành viên dự họp"], "\n"), strings.Count(lists["Thành viên vắng mặt"], "\n")
+		present := strings.Count(lists["Thành viên dự họp"], "\n")
+		absent := strings.Count(lists["Thành viên vắng mặt"], "\n")
 		want := []string{fmt.Sprint(present), fmt.Sprint(present + absent)}
 		list := plainText(data.Attendance(data.Meeting.Sittings[i]).Document())
 		for _, got := range [][]string{attendingRatio.FindStringSubmatch(section), attendingRatio.FindStringSubmatch(list), inNotice[i]} {
@@ -314,14 +322,16 @@ func BenchmarkMinutesOfLargeMeeting(b *testing.B) {
 		if err != nil || doc.PDF(io.Discard) != nil {
 			b.Fatal("cannot make the minutes: ", err)
 		}
-		middle, state := time.Now(), meeting.State{}
+		middle := time.Now()
+		state := meeting.State{}
 		for _, e := range s.events {
 			state = meeting.Apply(state, e)
 		}
 		if err := doc.PDF(io.Discard); err != nil {
 			b.Fatal(err)
 		}
-		full, baseline = full+middle.Sub(start), baseline+time.Since(middle)
+		full = full + middle.Sub(start)
+		baseline = baseline + time.Since(middle)
 	}
 	b.ReportMetric(float64(full)/float64(baseline), "x-baseline")
 }

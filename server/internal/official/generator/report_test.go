@@ -60,19 +60,22 @@ func sampleVote(t *testing.T, mode poll.Mode, counts ...int) Vote {
 	for i := range 19 {
 		id := meeting.PersonID(fmt.Sprintf("p%02d", i))
 		v.People[id] = meeting.Participant{Person: id, Name: fmt.Sprintf("Thành viên %d", i), Position: "Giám đốc Sở", Order: i}
-		v.Voting.Roll.Members, v.Voting.Roll.Voters = append(v.Voting.Roll.Members, id), append(v.Voting.Roll.Voters, id)
+		v.Voting.Roll.Members = append(v.Voting.Roll.Members, id)
+		v.Voting.Roll.Voters = append(v.Voting.Roll.Voters, id)
 		if i >= 17 {
 			v.Voting.Roll.Absent = append(v.Voting.Roll.Absent, id)
 		}
 		if i < len(all) {
 			b := poll.Ballot{Marks: []int{all[i]}}
-			v.Voting.Choices, secret = v.Voting.Choices.With(id, b), append(secret, b)
+			v.Voting.Choices = v.Voting.Choices.With(id, b)
+			secret = append(secret, b)
 			v.Voting.Voted = v.Voting.Voted.With(id)
 		}
 	}
 	v.Result = poll.Tally(p, v.Voting.Roll, poll.Votes{Named: v.Voting.Choices.Map(), Secret: secret, BallotsIssued: len(secret)})
 	if mode == poll.Secret {
-		v.Voting.Choices, v.Digest = meeting.PersonMap[poll.Ballot]{}, strings.Repeat("7f3a90c2", 8)
+		v.Voting.Choices = meeting.PersonMap[poll.Ballot]{}
+		v.Digest = strings.Repeat("7f3a90c2", 8)
 	}
 	return v
 }
@@ -159,11 +162,17 @@ func TestHostileTextsAreTypeset(t *testing.T) {
 		"strange": "😀 \u202e đảo \u0301 ‰ 漢字", "one": "x",
 	} {
 		v := sampleVote(t, poll.NamesShownLive, 9, 9)
-		v.Voting.Plan.Question, v.Meeting, v.Item, v.Issuer, v.Place = text, text, text, text, text
+		v.Voting.Plan.Question = text
+		v.Meeting = text
+		v.Item = text
+		v.Issuer = text
+		v.Place = text
 		v.Presiding.Name = text
 		for id, p := range v.People {
-			p.Name, p.Position = text[:min(len(text), 300)], text[:min(len(text), 300)]
-			p.Name, p.Position = strings.ToValidUTF8(p.Name, ""), strings.ToValidUTF8(p.Position, "")
+			p.Name = text[:min(len(text), 300)]
+			p.Position = text[:min(len(text), 300)]
+			p.Name = strings.ToValidUTF8(p.Name, "")
+			p.Position = strings.ToValidUTF8(p.Position, "")
 			v.People[id] = p
 		}
 		t.Run(name, func(t *testing.T) { pdf(t, v) })
@@ -172,7 +181,8 @@ func TestHostileTextsAreTypeset(t *testing.T) {
 
 func TestManyOptionsAndGrades(t *testing.T) {
 	v := sampleVote(t, poll.Secret, 10)
-	v.Voting.Plan.Poll.Method, v.Voting.Plan.Poll.MaxChoices = poll.ChooseMany, 3
+	v.Voting.Plan.Poll.Method = poll.ChooseMany
+	v.Voting.Plan.Poll.MaxChoices = 3
 	v.Voting.Plan.Poll.Options = nil
 	v.Voting.Plan.Poll.Rule = poll.Rule{Set: poll.RuleSetCustom, Plurality: true, Seats: 3}
 	for i := range 500 {
@@ -180,8 +190,10 @@ func TestManyOptionsAndGrades(t *testing.T) {
 	}
 	v.Result = poll.Tally(v.Voting.Plan.Poll, v.Voting.Roll, poll.Votes{Secret: []poll.Ballot{{Marks: []int{1, 2, 3}}}, BallotsIssued: 1})
 	pdf(t, v)
-	v.Voting.Plan.Poll.Method, v.Voting.Plan.Poll.Grades = poll.Grade, poll.ConfidenceGrades()
-	v.Voting.Plan.Poll.MaxChoices, v.Voting.Plan.Poll.Options = 0, v.Voting.Plan.Poll.Options[:3]
+	v.Voting.Plan.Poll.Method = poll.Grade
+	v.Voting.Plan.Poll.Grades = poll.ConfidenceGrades()
+	v.Voting.Plan.Poll.MaxChoices = 0
+	v.Voting.Plan.Poll.Options = v.Voting.Plan.Poll.Options[:3]
 	v.Voting.Plan.Poll.Rule, _ = poll.BuiltinRule(poll.RuleSetConfidence)
 	v.Result = poll.Tally(v.Voting.Plan.Poll, v.Voting.Roll, poll.Votes{Secret: []poll.Ballot{{Marks: []int{0, 1, 2}}}, BallotsIssued: 1})
 	pdf(t, v)

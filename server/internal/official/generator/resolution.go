@@ -19,7 +19,8 @@ import (
 // Resolution returns the draft of the resolution on a matter that was decided without a text, such as an election. It states
 // only the question and the outcome. The matter must need a resolution. An adopted text is its own resolution.
 func (s MeetingData) Resolution(matter meeting.Matter) decree30.Document {
-	last, question := matter.Deciding[len(matter.Deciding)-1], trimQuestion(matter.Deciding[0].Plan.Question)
+	last := matter.Deciding[len(matter.Deciding)-1]
+	question := trimQuestion(matter.Deciding[0].Plan.Question)
 	body := cmp.Or(s.Office.Org.Bodies[s.Meeting.Body].Name, s.issuerName(official.Resolution))
 	out := decree30.Document{Title: "Nghị quyết: " + question, Author: s.Room, Created: s.documentTime(), Head: decree30.Head{Draft: true},
 		Kind: "NGHỊ QUYẾT", Subject: []string{matter.ResolutionSubject()}}
@@ -85,7 +86,8 @@ func (s MeetingData) resolutionGround(matter meeting.Matter) string {
 	for _, v := range matter.Deciding {
 		days = append(days, datefmt.LongDate(v.Closed.In(s.Zone)))
 	}
-	when, title := strings.Join(slices.Compact(days), " và "), titleAsNoun(s.Meeting.Title)
+	when := strings.Join(slices.Compact(days), " và ")
+	title := titleAsNoun(s.Meeting.Title)
 	switch plan := matter.Deciding[len(matter.Deciding)-1].Plan; {
 	case plan.InAdvance:
 		return "Căn cứ kết quả lấy ý kiến bằng văn bản kết thúc " + when + " về nội dung của " + title + "."

@@ -31,7 +31,8 @@ func TestOnlyACouncilsResolutionNamesTheSession(t *testing.T) {
 	s.vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0000000")
 	for _, body := range []org.BodyID{official.CouncilBody, official.CommitteeBody} {
 		data := s.data()
-		data.Meeting.Title, data.Meeting.Body = "Kỳ họp thứ năm", body
+		data.Meeting.Title = "Kỳ họp thứ năm"
+		data.Meeting.Body = body
 		got := plainText(publicResolutions(data)[0])
 		for _, line := range []string{"\nKỲ HỌP THỨ NĂM\n", "này.\nNghị quyết này đã được Hội đồng nhân dân thành phố Hải Lam, kỳ họp thứ năm thông qua ngày"} {
 			if strings.Contains(got, line) != (body == official.CouncilBody) || strings.Count(got, "./.") != 1 {

@@ -12,10 +12,13 @@ func (m *randomMeeting) checkScreensAgreeWithRecord() {
 	if m.state.Phase != meeting.Open || len(m.events)%4 != 0 { // building the record after every step is slow
 		return
 	}
-	sittings, register := record.Build(m.events).Sittings, m.state.RollCall(0)
+	sittings := record.Build(m.events).Sittings
+	register := m.state.RollCall(0)
 	for who, p := range m.state.People {
-		a, shown := sittings[len(sittings)-1].Attendee(who), register.LatestEntry(who).As
-		inRecord, onScreen := a.Attended && a.Left.IsZero(), shown == attendance.Present || shown == attendance.AttendsByPhone
+		a := sittings[len(sittings)-1].Attendee(who)
+		shown := register.LatestEntry(who).As
+		inRecord := a.Attended && a.Left.IsZero()
+		onScreen := shown == attendance.Present || shown == attendance.AttendsByPhone
 		if inRecord != onScreen && !p.HasRole(meeting.Guest) {
 			m.t.Fatalf("%s is %q on screen, but the record has %+v; register: %+v", who, shown, a, m.state.Attendance[who])
 		}

@@ -164,7 +164,8 @@ func (s *meetingScript) vote(item meeting.ItemID, id meeting.VoteID, template, q
 // on. The character is the index of the chosen option, '.' for no ballot, or '-' for an absent member.
 func (s *meetingScript) cast(item meeting.ItemID, id meeting.VoteID, ballots string) {
 	s.t.Helper()
-	runner, open := s.state.Presiding, meeting.OpenVote{Item: item, Vote: id}
+	runner := s.state.Presiding
+	open := meeting.OpenVote{Item: item, Vote: id}
 	if runner == "" {
 		runner = secretary
 	}
@@ -205,7 +206,8 @@ func plainText(doc decree30.Document) string {
 // documentTextsByKind returns a map from document kind to document text. The key "list" gives the attendance list.
 // The key "protocols" gives the records of all announced votes.
 func (s *meetingScript) documentTextsByKind() map[string]string {
-	data, out := s.data(), map[string]string{}
+	data := s.data()
+	out := map[string]string{}
 	for kind, build := range map[string]func() (decree30.Document, error){"minutes": data.Minutes, "notice": data.ConclusionNotice,
 		"invitation": data.Invitation, "list": data.AttendanceList} {
 		doc, err := build()
@@ -254,7 +256,8 @@ func sampleScript(t *testing.T) *meetingScript {
 		return meeting.AddItem{ID: id, Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: title}, Audience: audience, Restricted: id == "c"}
 	}
 	budget := item("a", "Dự toán ngân sách năm 2027", "cho", "moi")
-	budget.Details.Unit, budget.Details.Reporter = "Sở Tài chính", "binh"
+	budget.Details.Unit = "Sở Tài chính"
+	budget.Details.Reporter = "binh"
 	s.mustExecute(secretary, budget, item("b", "Quy hoạch & <phân khu> ven sông", "moi"), item("c", "Công tác nhân sự", "an", secretary, "minh"), item("d", "Bảng giá đất"), meeting.Publish{})
 	s.mustExecute("chi", meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Reason: "Đi công tác", Name: "Hoàng Thay"})
 	s.at(24, 7, 52).checkIn("minh")

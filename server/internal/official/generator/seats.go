@@ -95,7 +95,8 @@ func (s SeatCards) drawPoster(d *typeset.Doc) error {
 
 func (s SeatCards) drawCard(d *typeset.Doc, p SeatCard, code string, x, y float64) {
 	d.DrawCutOutRectangle(x, y, slipWidth, slipHeight)
-	left, wide := x+slipPadding, slipWidth-2*slipPadding
+	left := x + slipPadding
+	wide := slipWidth - 2*slipPadding
 	top := y + 4
 	line := func(text, style string, size, width float64, limit int) {
 		for _, l := range wrapToWidth(d, typeset.Sanitize(text), style, size, width, limit) {

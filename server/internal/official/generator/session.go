@@ -59,7 +59,8 @@ func (s MeetingData) nameWithHonorific(p record.Person) string {
 	case form == meeting.Comrade && !p.IsGuest():
 		name = "đồng chí " + p.Name
 	case form == meeting.Deputy && p.Member:
-		if name = "đại biểu " + p.Name; plainDeputy.MatchString(p.FullPosition()) {
+		name = "đại biểu " + p.Name
+		if plainDeputy.MatchString(p.FullPosition()) {
 			return name
 		}
 	}

@@ -18,13 +18,18 @@ import (
 
 func emptyStatistics() Statistics {
 	s := Statistics{Requester: "Đỗ Thị Lan", Office: MeetingData{Room: "Ủy ban nhân dân xã Tân Minh", Office: sampleOffice(official.Commune, "Tân Minh"), Zone: workday.VietnamTimeZone}}
-	s.Period, s.At = org.Period{From: "2027-01-01", Until: "2027-02-28"}, time.Date(2027, 3, 2, 2, 5, 0, 0, time.UTC)
+	s.Period = org.Period{From: "2027-01-01", Until: "2027-02-28"}
+	s.At = time.Date(2027, 3, 2, 2, 5, 0, 0, time.UTC)
 	return s
 }
 
 func sampleStatistics() Statistics {
 	s := emptyStatistics()
-	s.BodyName, s.UnitName, s.Cancelled, s.Unfinished, s.RestrictedItems = "Ủy ban nhân dân xã", "Văn phòng", 1, 1, 2
+	s.BodyName = "Ủy ban nhân dân xã"
+	s.UnitName = "Văn phòng"
+	s.Cancelled = 1
+	s.Unfinished = 1
+	s.RestrictedItems = 2
 	january := protocol.MeetingFigures{Meetings: 1, Sittings: 2, Minutes: 365, TimedMeetings: 1, Expected: 6, Attended: 5, Pages: 310, PagesNotPrinted: 1240}
 	february := protocol.MeetingFigures{Meetings: 1, Sittings: 1, Minutes: 120, TimedMeetings: 1, Expected: 3, Attended: 2, Pages: 20, PagesNotPrinted: 60}
 	s.Total = protocol.MeetingFigures{Meetings: 2, Sittings: 3, Minutes: 485, TimedMeetings: 2, MeetingsWithSpeeches: 1, Expected: 9, Attended: 7, Pages: 330, PagesNotPrinted: 1300}
@@ -33,7 +38,8 @@ func sampleStatistics() Statistics {
 		{Title: "Phiên họp thường kỳ tháng 1", Ended: time.Date(2027, 1, 20, 9, 0, 0, 0, time.UTC), MeetingFigures: january},
 		{Title: "=Phiên họp tháng 2", Ended: time.Date(2027, 2, 23, 18, 0, 0, 0, time.UTC), MeetingFigures: february},
 	}
-	s.Votes, s.Opinions = protocol.VoteCounts{Passed: 3, NotPassed: 1, Secret: 1}, protocol.VoteCounts{Passed: 1}
+	s.Votes = protocol.VoteCounts{Passed: 3, NotPassed: 1, Secret: 1}
+	s.Opinions = protocol.VoteCounts{Passed: 1}
 	s.Polls = []protocol.PollStatistics{{Title: "Kế hoạch cải cách hành chính", Ended: s.Meetings[0].Ended, Replies: protocol.Replies{Asked: 3, Answered: 2}}}
 	s.People = []protocol.PersonFigures{
 		{Name: "Nguyễn Văn Hùng", Position: "Chủ tịch UBND xã", Sittings: 3, Attended: 3, Speeches: 4, SpeakingSeconds: 3720, Votes: protocol.BallotCounts{For: 4}, Opinions: protocol.BallotCounts{For: 1}},
@@ -52,7 +58,8 @@ func sampleStatisticsReport() (decree30.Document, error) { return sampleStatisti
 func TestStatisticsWithoutFiguresClaimNothing(t *testing.T) {
 	s := emptyStatistics()
 	s.Office.Room = "Phòng họp số 1"
-	if text := plainText(s.Document()); strings.ContainsAny(text, "%") || strings.Contains(text, "Cách tính") || strings.Contains(text, "CHỦ TỌA") {
+	text := plainText(s.Document())
+	if strings.ContainsAny(text, "%") || strings.Contains(text, "Cách tính") || strings.Contains(text, "CHỦ TỌA") {
 		t.Errorf("the empty report has shares, methods or a chair:\n%s", text)
 	}
 	var out bytes.Buffer
@@ -118,7 +125,10 @@ func TestStatisticsAsAWorkbook(t *testing.T) { // [H42]
 
 func TestRunningPeriodEndsOnTheDayOfTheReport(t *testing.T) {
 	var s Statistics
-	s.From, s.Until, s.At, s.Office.Zone = "2027-01-01", "2027-12-31", time.Date(2027, 2, 3, 8, 0, 0, 0, time.UTC), time.UTC
+	s.From = "2027-01-01"
+	s.Until = "2027-12-31"
+	s.At = time.Date(2027, 2, 3, 8, 0, 0, 0, time.UTC)
+	s.Office.Zone = time.UTC
 	if got := s.periodText(); got != "từ ngày 01/01/2027 đến ngày 03/02/2027" {
 		t.Error(got)
 	}

@@ -44,13 +44,15 @@ func totalsRow(label string, f protocol.MeetingFigures) []any {
 }
 
 func (s statisticsSection) addSheet(out *workbook, period string) {
-	titles, widths := []string{"STT"}, []float64{6}
+	titles := []string{"STT"}
+	widths := []float64{6}
 	for _, c := range s.columns {
 		width := 40.0
 		if c.Center {
 			width = 14
 		}
-		titles, widths = append(titles, c.Title), append(widths, width)
+		titles = append(titles, c.Title)
+		widths = append(widths, width)
 	}
 	out.addSheet(s.sheet, widths...)
 	out.addTitles(s.title+" "+period, append(slices.Clip(s.summary), "Cách tính: "+s.method)...)

@@ -99,7 +99,9 @@ func partyName(p task.Party) string {
 
 // summary states how many tasks are open, overdue and awaiting confirmation.
 func (t TaskList) summary(all []taskRow) string {
-	open, late, submitted := 0, 0, 0
+	open := 0
+	late := 0
+	submitted := 0
 	for _, e := range all {
 		switch {
 		case e.IsFinished():
@@ -134,7 +136,8 @@ func (t TaskList) summary(all []taskRow) string {
 
 // Document returns the list in the Decree 30/2020 format.
 func (t TaskList) Document() decree30.Document {
-	day, all := t.Now.In(workday.VietnamTimeZone), t.rows()
+	day := t.Now.In(workday.VietnamTimeZone)
+	all := t.rows()
 	out := decree30.Document{Title: task.TaskReviewItemTitle, Author: t.Office.Room, Created: day, FontSize: 13,
 		Head: t.Office.unissuedHead(day),
 		Kind: "DANH MỤC NHIỆM VỤ", Subject: []string{task.TaskReviewItemTitle}, Body: []decree30.Block{decree30.Paragraph(t.summary(all))}}
@@ -142,7 +145,8 @@ func (t TaskList) Document() decree30.Document {
 		{Title: "STT", Width: 11, Center: true}, {Title: "Nội dung", Width: 66}, {Title: "Chủ trì", Width: 36}, {Title: "Hạn", Width: 23, Center: true}, {Title: "Tình trạng", Width: 32},
 	}}
 	if t.Reports != nil {
-		list.Columns[1].Width, list.Columns[2].Width = 48, 30
+		list.Columns[1].Width = 48
+		list.Columns[2].Width = 30
 		list.Columns[4] = decree30.Column{Title: "Tình trạng và báo cáo gần nhất", Width: 56}
 	}
 	for i, e := range all {

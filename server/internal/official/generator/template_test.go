@@ -64,7 +64,9 @@ func assertFillsCompletely(t *testing.T, kind string, template []byte, doc decre
 	if got, want := words(&filled), words(&standard); got != want {
 		t.Errorf("%s: the filled template has\n%s\nwant\n%s", kind, got, want)
 	}
-	if got, want := strings.Count(docxPart(t, filled.Bytes(), "word/document.xml"), "<w:tbl>"), strings.Count(docxPart(t, standard.Bytes(), "word/document.xml"), "<w:tbl>"); got != want {
+	got := strings.Count(docxPart(t, filled.Bytes(), "word/document.xml"), "<w:tbl>")
+	want := strings.Count(docxPart(t, standard.Bytes(), "word/document.xml"), "<w:tbl>")
+	if got != want {
 		t.Errorf("%s: the filled template has %d tables, want %d", kind, got, want)
 	}
 	if properties := docxPart(t, filled.Bytes(), "docProps/core.xml"); strings.Contains(properties, "{{") {

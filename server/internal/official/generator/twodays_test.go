@@ -21,7 +21,8 @@ func twoDayScript(t *testing.T) *meetingScript {
 	for _, item := range [][2]string{{"market", "Cải tạo chợ"}, {"staff", "Công tác cán bộ"}, {"school", "Sửa trường mầm non"}, {"water", "Cấp nước sạch"}, {"award", "Khen thưởng"}} {
 		add := meeting.AddItem{ID: meeting.ItemID(item[0]), Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: item[1], Reporter: "m5"}}
 		if add.ID == "staff" {
-			add.Restricted, add.Audience = true, []meeting.PersonID{chairman, deputy, "m3", "m4", "m5", secretary}
+			add.Restricted = true
+			add.Audience = []meeting.PersonID{chairman, deputy, "m3", "m4", "m5", secretary}
 		}
 		s.mustExecute(secretary, add)
 	}
@@ -81,7 +82,8 @@ func runSecondDay(s *meetingScript) {
 // The golden file was read against the script. Read any change to it in the same way.
 func TestDocumentsOfTwoDayMeeting(t *testing.T) {
 	s := twoDayScript(t)
-	texts, data := s.documentTextsByKind(), s.data()
+	texts := s.documentTextsByKind()
+	data := s.data()
 	data.Item = "staff"
 	restricted, err := data.Minutes()
 	if err != nil {

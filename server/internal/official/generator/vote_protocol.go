@@ -57,7 +57,8 @@ func (v Vote) tellerSignatures(tellers []record.Person) []decree30.Block {
 
 // protocol returns the protocol without its letterhead and signatures.
 func (v Vote) protocol() decree30.Document {
-	title, evidence := v.Voting.ProtocolTitle(), v.namedBallotBlocks()
+	title := v.Voting.ProtocolTitle()
+	evidence := v.namedBallotBlocks()
 	if v.Voting.Plan.Poll.Mode == poll.Secret {
 		evidence = v.verificationBlocks()
 	}
@@ -96,7 +97,8 @@ func (v Vote) verdictBlocks() []decree30.Block {
 // below, so that a show of hands usually fits on the page that is signed.
 func (v Vote) contextBlocks() []decree30.Block {
 	x := v.Voting
-	from, to := x.Opened.In(v.Zone), x.Closed.In(v.Zone)
+	from := x.Opened.In(v.Zone)
+	to := x.Closed.In(v.Zone)
 	when := fmt.Sprintf("từ %s đến %s, %s", datefmt.LongTime(from), datefmt.LongTime(to), datefmt.LongDate(to))
 	if from.Truncate(time.Minute).Equal(to.Truncate(time.Minute)) {
 		when = datefmt.LongTime(to) + ", " + datefmt.LongDate(to)
@@ -201,7 +203,8 @@ func (v Vote) isShowOfHands() bool {
 
 // ballotCountBlocks counts the ballots, and the voters who cast none.
 func (v Vote) ballotCountBlocks() []decree30.Block {
-	r, plan := v.Result, v.Voting.Plan
+	r := v.Result
+	plan := v.Voting.Plan
 	var lines []string
 	if plan.Kind == meeting.Election && plan.Poll.Method != poll.Approve {
 		lines = append(lines, fmt.Sprintf("Số người cần bầu: %d.", max(1, r.Rule.Seats)))
@@ -253,7 +256,8 @@ func (v Vote) correctionTexts() (out []string) {
 // earlierResultText returns the sentence about a result that was corrected. If the current result has the same sentence,
 // or the sentence has no figures, it adds the counts that differ.
 func (v Vote) earlierResultText(earlier poll.Result) string {
-	out, grades := v.resultSentence(earlier), v.Voting.Plan.Poll.Grades
+	out := v.resultSentence(earlier)
+	grades := v.Voting.Plan.Poll.Grades
 	if out != v.resultSentence(v.Result) && len(grades) == 0 {
 		return out
 	}

@@ -15,7 +15,8 @@ func TestDocumentsNameARecusalAndItsEffect(t *testing.T) {
 	for leaves, want := range map[bool][]string{false: {"vẫn được tính vào tổng số", "4/7"}, true: {"không được tính vào tổng số", "4/6"}} {
 		s := newCommune(t).open(sevenMembers...)
 		plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
-		plan.Question, plan.Poll.Rule.RecusedLeaveBase = "Thông qua mức phí", leaves
+		plan.Question = "Thông qua mức phí"
+		plan.Poll.Rule.RecusedLeaveBase = leaves
 		s.mustExecute("m7", meeting.DeclareRecusal{Item: "fee", Person: "m7", Reason: "Vợ là chủ bãi xe"})
 		s.mustExecute(secretary, meeting.PrepareVote{Item: "fee", Vote: "v", Plan: plan})
 		s.cast("fee", "v", "000011.")
@@ -28,7 +29,9 @@ func TestDocumentsNameARecusalAndItsEffect(t *testing.T) {
 func TestDocumentsNameWhoConsentedBySilence(t *testing.T) {
 	s := newCommune(t)
 	plan, _ := meeting.VoteTemplate(meeting.TemplateWrittenOpinions)
-	plan.Question, plan.Until, plan.Poll.Rule.SilenceIsConsent = "Thông qua mức phí", s.now.Add(time.Hour), true
+	plan.Question = "Thông qua mức phí"
+	plan.Until = s.now.Add(time.Hour)
+	plan.Poll.Rule.SilenceIsConsent = true
 	s.mustExecute(secretary, meeting.PrepareVote{Item: "fee", Vote: "v", Plan: plan}, meeting.OpenVote{Item: "fee", Vote: "v"})
 	for i, who := range sevenMembers[:6] {
 		s.mustExecute(who, meeting.CastVote{Item: "fee", Vote: "v", Ballot: poll.Ballot{Marks: []int{i % 2}}})
@@ -67,7 +70,8 @@ func (m *randomMeeting) changeRoll(item meeting.ItemID) {
 // useRuleOfBody gives a prepared vote the options of the meeting's body.
 func (m *randomMeeting) useRuleOfBody(item meeting.ItemID, id meeting.VoteID) {
 	v, _ := m.state.Contents[item].FindVote(id)
-	v.Plan.Poll.Rule.StandIns, v.Plan.Poll.Rule.RecusedLeaveBase = m.hasLenientRule, m.hasLenientRule
+	v.Plan.Poll.Rule.StandIns = m.hasLenientRule
+	v.Plan.Poll.Rule.RecusedLeaveBase = m.hasLenientRule
 	_ = m.tryCommand(secretary, meeting.PrepareVote{Item: item, Vote: id, Plan: v.Plan})
 }
 

@@ -40,7 +40,8 @@ func figureAfter(text, labels string) int {
 // secretary, figures and verdict as the minutes.
 func (m *randomMeeting) checkVoteDocuments() {
 	data := m.data()
-	data.Room, data.Office = "Phòng họp số 1", sampleOffice(official.Commune, "Tân Minh")
+	data.Room = "Phòng họp số 1"
+	data.Office = sampleOffice(official.Commune, "Tân Minh")
 	for _, item := range data.Meeting.Items {
 		data.Item = item.ID
 		minutes, err := data.Minutes()
@@ -53,7 +54,8 @@ func (m *randomMeeting) checkVoteDocuments() {
 				continue
 			}
 			v := *e.Vote
-			vote, inMinutes := data.VoteDocuments(item.ID, v.Voting, v.Result, v.Digest), plainText(decree30.Document{Body: data.voteBlocks(v)})
+			vote := data.VoteDocuments(item.ID, v.Voting, v.Result, v.Digest)
+			inMinutes := plainText(decree30.Document{Body: data.voteBlocks(v)})
 			verdict := vote.resultSentence(v.Result)
 			if !strings.HasPrefix(protocol, strings.Join(append(slices.Clone(minutes.Head.Issuer), minutes.Head.Number), "\n")) ||
 				!strings.Contains(protocol, verdict) || !strings.Contains(inMinutes, verdict) {

@@ -30,14 +30,20 @@ func newWorkbook(sheet string, widths ...float64) *workbook {
 // addSheet starts a sheet, to which all further rows are added.
 func (b *workbook) addSheet(sheet string, widths ...float64) {
 	const a4 = 9 // paper size in ECMA-376
-	b.sheetName, b.widths, b.rows = sheet, widths, 0
+	b.sheetName = sheet
+	b.widths = widths
+	b.rows = 0
 	_, err := b.f.NewSheet(sheet) // does nothing if the sheet exists
 	b.recordErr(err)
 	for i, width := range widths {
 		column, _ := excelize.ColumnNumberToName(i + 1) // cannot fail for a positive number
 		b.recordErr(b.f.SetColWidth(sheet, column, column, width))
 	}
-	size, orientation, pagesWide, pagesTall, fit := a4, "landscape", 1, 0, true // 0 means as many as needed
+	size := a4
+	orientation := "landscape"
+	pagesWide := 1
+	pagesTall := 0
+	fit := true // 0 means as many as needed
 	b.recordErr(b.f.SetSheetProps(sheet, &excelize.SheetPropsOptions{FitToPage: &fit}))
 	b.recordErr(b.f.SetPageLayout(sheet, &excelize.PageLayoutOptions{Size: &size, Orientation: &orientation, FitToWidth: &pagesWide, FitToHeight: &pagesTall}))
 }

@@ -31,7 +31,8 @@ func TestWorkbookHasDatesMergedTitlesAndPageWidth(t *testing.T) {
 	if props, err := f.GetSheetProps(sheet); err != nil || props.FitToPage == nil || !*props.FitToPage {
 		t.Errorf("the sheet is not fitted to the page: %v", err)
 	}
-	if page, err := f.GetPageLayout(sheet); err != nil || page.FitToWidth == nil || *page.FitToWidth != 1 || page.FitToHeight == nil || *page.FitToHeight != 0 {
+	page, err := f.GetPageLayout(sheet)
+	if err != nil || page.FitToWidth == nil || *page.FitToWidth != 1 || page.FitToHeight == nil || *page.FitToHeight != 0 {
 		t.Errorf("the sheet does not print one page wide and any number tall: %v", err)
 	}
 }

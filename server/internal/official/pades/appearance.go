@@ -48,7 +48,8 @@ func (u *update) addAppearance(f Field) (form *types.IndirectRef, box Rect, err 
 		if err != nil {
 			return nil, box, err
 		}
-		box, resources["XObject"] = fit(picture.Rect.Size(), f.ImageRect), types.Dict{"I": *ref}
+		box = fit(picture.Rect.Size(), f.ImageRect)
+		resources["XObject"] = types.Dict{"I": *ref}
 		fmt.Fprintf(&content, "q %.2f 0 0 %.2f %.2f %.2f cm /I Do Q\n", box.Width, box.Height, box.X, box.Y)
 	}
 	fontRefs := types.Dict{}
@@ -58,7 +59,8 @@ func (u *update) addAppearance(f Field) (form *types.IndirectRef, box Rect, err 
 		}
 	}
 	for _, t := range f.Texts {
-		box, resources["Font"] = box.union(t.Rect), fontRefs
+		box = box.union(t.Rect)
+		resources["Font"] = fontRefs
 	}
 	form, err = pdffont.AddStream(u.ctx, content.Bytes(), types.Dict{"Type": types.Name("XObject"), "Subtype": types.Name("Form"), "BBox": box.array(), "Resources": resources})
 	return form, box, err
@@ -79,11 +81,13 @@ func (t Text) fontName() string {
 // drawTexts draws the texts that have the named font, and adds the font to fontRefs.
 func (u *update) drawTexts(content *bytes.Buffer, fontRefs types.Dict, name string, texts []Text) error {
 	var selected []Text
-	all, file := " ?", fontFiles[name]
+	all := " ?"
+	file := fontFiles[name]
 	for _, t := range texts {
 		if t.fontName() == name {
 			t.Text = norm.NFC.String(t.Text)
-			selected, all = append(selected, t), all+t.Text
+			selected = append(selected, t)
+			all = all + t.Text
 		}
 	}
 	if selected == nil {
@@ -143,7 +147,8 @@ func wrap(font *pdffont.Subset, text string, width float64) (lines []string, wid
 		line := ""
 		for _, word := range strings.Fields(paragraph) {
 			if _, w := font.Encode(line + " " + word); line != "" && w > width {
-				lines, line = append(lines, line), ""
+				lines = append(lines, line)
+				line = ""
 			}
 			line = strings.TrimSpace(line + " " + word)
 			_, w := font.Encode(line)
@@ -157,7 +162,8 @@ func wrap(font *pdffont.Subset, text string, width float64) (lines []string, wid
 // fit returns the largest rectangle with the proportions of size that is centred in area.
 func fit(size image.Point, area Rect) Rect {
 	scale := min(area.Width/float64(size.X), area.Height/float64(size.Y))
-	w, h := float64(size.X)*scale, float64(size.Y)*scale
+	w := float64(size.X) * scale
+	h := float64(size.Y) * scale
 	return Rect{area.X + (area.Width-w)/2, area.Y + (area.Height-h)/2, w, h}
 }
 
@@ -174,7 +180,8 @@ func decodeInk(file []byte) (*image.NRGBA, error) {
 	}
 	opaque, ok := source.(interface{ Opaque() bool })
 	isScan := ok && opaque.Opaque()
-	out, ink := image.NewNRGBA(source.Bounds()), image.Rectangle{}
+	out := image.NewNRGBA(source.Bounds())
+	ink := image.Rectangle{}
 	for y := out.Rect.Min.Y; y < out.Rect.Max.Y; y++ {
 		for x := out.Rect.Min.X; x < out.Rect.Max.X; x++ {
 			c, _ := color.NRGBAModel.Convert(source.At(x, y)).(color.NRGBA)
@@ -205,7 +212,8 @@ func (u *update) addImage(picture *image.NRGBA) (*types.IndirectRef, error) {
 	for y := picture.Rect.Min.Y; y < picture.Rect.Max.Y; y++ {
 		for x := picture.Rect.Min.X; x < picture.Rect.Max.X; x++ {
 			c := picture.NRGBAAt(x, y)
-			rgb, alpha = append(rgb, c.R, c.G, c.B), append(alpha, c.A)
+			rgb = append(rgb, c.R, c.G, c.B)
+			alpha = append(alpha, c.A)
 		}
 	}
 	entries := func(colorSpace string) types.Dict {

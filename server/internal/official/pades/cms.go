@@ -131,8 +131,10 @@ func signedAttributes(contentHash []byte, signer *x509.Certificate) []byte {
 // signedData encodes a detached CMS signature (RFC 5652, section 5). CMS libraries sign in one call, so they cannot wait
 // for a key on another computer.
 func (p *Pending) signedData(signature, token []byte) []byte {
-	signer, explicit := p.chain[0], tag.Tag(0).ContextSpecific().Constructed()
-	digestAlgorithm, signatureAlgorithm := sequence(encode(oidSHA256)), sequence(encode(oidRSA), asn1.NullBytes)
+	signer := p.chain[0]
+	explicit := tag.Tag(0).ContextSpecific().Constructed()
+	digestAlgorithm := sequence(encode(oidSHA256))
+	signatureAlgorithm := sequence(encode(oidRSA), asn1.NullBytes)
 	if signer.PublicKeyAlgorithm == x509.ECDSA {
 		signatureAlgorithm = sequence(encode(oidECDSAWithSHA256))
 	}

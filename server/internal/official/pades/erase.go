@@ -49,7 +49,8 @@ func eraseText(content string, areas []Rect, widths func(fontName string) fontWi
 	start := 0
 	for at := 0; at < len(content); {
 		token := nextToken(content[at:])
-		switch at += len(token); {
+		at += len(token)
+		switch {
 		case token == "BI":
 			at = len(content)
 		case strings.Contains(whiteSpace+"%", token[:1]):
@@ -57,7 +58,8 @@ func eraseText(content string, areas []Rect, widths func(fontName string) fontWi
 			operands = append(operands, token)
 		default:
 			out.WriteString(cmp.Or(e.run(token, operands), content[start:at]))
-			operands, start = nil, at
+			operands = nil
+			start = at
 		}
 	}
 	return out.String() + content[start:]
@@ -78,7 +80,8 @@ func nextToken(s string) string {
 			case '(':
 				depth++
 			case ')':
-				if depth--; depth == 0 {
+				depth--
+				if depth == 0 {
 					return s[:i+1]
 				}
 			}
@@ -108,9 +111,11 @@ func (e *eraser) run(operator string, operands []string) string {
 	case "cm":
 		e.ctm = m.Multiply(e.ctm)
 	case "BT":
-		e.line, e.x = matrix.IdentMatrix, 0
+		e.line = matrix.IdentMatrix
+		e.x = 0
 	case "Tm":
-		e.line, e.x = m, 0
+		e.line = m
+		e.x = 0
 	case "TD":
 		e.leading = -n[1]
 		fallthrough
@@ -126,7 +131,8 @@ func (e *eraser) run(operator string, operands []string) string {
 		e.x = math.NaN()
 	case "Tf":
 		if len(operands) == 2 {
-			e.font, e.size = e.widths(operands[0][1:]), n[1]
+			e.font = e.widths(operands[0][1:])
+			e.size = n[1]
 		}
 	default:
 		e.setState(operator, n[0])
@@ -140,7 +146,8 @@ func (e *eraser) setState(operator string, value float64) {
 		e.saved = append(e.saved, e.graphicsState)
 	case "Q":
 		if last := len(e.saved) - 1; last >= 0 {
-			e.graphicsState, e.saved = e.saved[last], e.saved[:last]
+			e.graphicsState = e.saved[last]
+			e.saved = e.saved[:last]
 		}
 	case "Tc":
 		e.charSpace = value
@@ -154,15 +161,18 @@ func (e *eraser) setState(operator string, value float64) {
 }
 
 func (e *eraser) startLine(x, y float64) {
-	e.line, e.x = matrix.Matrix{{1}, {0, 1}, {x, y, 1}}.Multiply(e.line), 0
+	e.line = matrix.Matrix{{1}, {0, 1}, {x, y, 1}}.Multiply(e.line)
+	e.x = 0
 }
 
 // show advances over the operands of Tj or TJ. If a glyph is in an area, it returns a TJ without it.
 func (e *eraser) show(operands []string) string {
-	out, isChanged := []byte(" ["), false
+	out := []byte(" [")
+	isChanged := false
 	for _, operand := range operands {
 		if gap, err := strconv.ParseFloat(operand, 64); err == nil {
-			e.x, out = e.x-gap/1000*e.size*e.scale, fmt.Appendf(out, " %s ", operand)
+			e.x = e.x - gap/1000*e.size*e.scale
+			out = fmt.Appendf(out, " %s ", operand)
 			continue
 		}
 		codes, err := stringBytes(operand)
@@ -172,7 +182,8 @@ func (e *eraser) show(operands []string) string {
 		}
 		for code := range slices.Chunk(codes, e.font.codeBytes) {
 			if advance, isInside := e.advance(code); isInside {
-				out, isChanged = fmt.Appendf(out, " %.3f ", -advance/e.size*1000), true
+				out = fmt.Appendf(out, " %.3f ", -advance/e.size*1000)
+				isChanged = true
 			} else {
 				out = fmt.Appendf(out, "<%x>", code)
 			}
@@ -196,7 +207,8 @@ func (e *eraser) advance(code []byte) (distance float64, isInside bool) {
 	}
 	width *= e.size / 1000
 	p := e.line.Multiply(e.ctm).Transform(types.Point{X: e.x + width*e.scale/2, Y: e.size / 10})
-	if distance = width + e.charSpace; string(code) == " " {
+	distance = width + e.charSpace
+	if string(code) == " " {
 		distance += e.wordSpace
 	}
 	e.x += distance * e.scale
@@ -235,7 +247,9 @@ func (u *update) widthsOf(ref types.Object) fontWidths {
 		return out
 	}
 	font, _ = u.ctx.DereferenceDict(descendants[0])
-	if out.codeBytes, out.missing = 2, 1000; font["DW"] != nil {
+	out.codeBytes = 2
+	out.missing = 1000
+	if font["DW"] != nil {
 		out.missing = number(font["DW"])
 	}
 	for w := array(font["W"]); len(w) >= 2; w = w[2:] {

@@ -34,7 +34,8 @@ func AddValidationData(file []byte, certificates, revocationLists [][]byte) ([]b
 		}
 		ref, err := u.ctx.IndRefForNewObject(store)
 		if err == nil {
-			root["DSS"], u.changedObjects = *ref, append(u.changedObjects, u.ctx.Root.ObjectNumber.Value())
+			root["DSS"] = *ref
+			u.changedObjects = append(u.changedObjects, u.ctx.Root.ObjectNumber.Value())
 		}
 		return err
 	})

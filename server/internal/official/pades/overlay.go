@@ -61,7 +61,8 @@ func (u *update) addPage() error {
 		return err
 	}
 	u.ctx.PageCount++
-	tree["Count"], u.changedObjects = types.Integer(u.ctx.PageCount), append(u.changedObjects, treeRef.ObjectNumber.Value())
+	tree["Count"] = types.Integer(u.ctx.PageCount)
+	u.changedObjects = append(u.changedObjects, treeRef.ObjectNumber.Value())
 	return u.appendToArray(tree, treeRef.ObjectNumber.Value(), "Kids", *page)
 }
 
@@ -82,10 +83,14 @@ func (u *update) addOverlay(o Overlay) error {
 		return err
 	}
 	// Other pages may share the resources, so this page gets a copy.
-	name, resources, forms := fmt.Sprint("Overlay", form.ObjectNumber), types.Dict{}, types.Dict{}
+	name := fmt.Sprint("Overlay", form.ObjectNumber)
+	resources := types.Dict{}
+	forms := types.Dict{}
 	maps.Copy(resources, inherited.Resources)
 	maps.Copy(forms, earlier)
-	forms[name], resources["XObject"], page["Resources"] = *form, forms, resources
+	page["Resources"] = resources
+	resources["XObject"] = forms
+	forms[name] = *form
 	old, err := u.contentWithout(o.Covers, page, resources)
 	if err != nil {
 		return err

@@ -67,7 +67,8 @@ func prepare(file []byte, change func(*update) error) ([]byte, error) {
 		return nil, err
 	}
 	placeholder := byteRangePlaceholder.PDFString()
-	from, rangeAt := bytes.LastIndex(b, emptyValue), bytes.LastIndex(b, []byte(placeholder))
+	from := bytes.LastIndex(b, emptyValue)
+	rangeAt := bytes.LastIndex(b, []byte(placeholder))
 	if min(from, rangeAt) < len(file) {
 		return nil, errors.New("pades: the signature dictionary was not written")
 	}
@@ -80,7 +81,8 @@ func prepare(file []byte, change func(*update) error) ([]byte, error) {
 func appendUpdate(file []byte, change func(*update) error) (out []byte, err error) {
 	defer func() {
 		if v := recover(); v != nil {
-			out, err = nil, fmt.Errorf("pades: %v", v)
+			out = nil
+			err = fmt.Errorf("pades: %v", v)
 		}
 	}()
 	// The file is not validated, because pdfcpu then drops page entries that it does not know, which is a change.
@@ -165,7 +167,8 @@ func (u *update) findWidgetIn(page types.Dict, area Rect) (found Rect, ok bool) 
 			continue
 		}
 		if r := (Rect{box.LL.X, box.LL.Y, box.Width(), box.Height()}); r.Width > 0 && area.containsCenterOf(r) {
-			found, ok = r, true
+			found = r
+			ok = true
 		}
 	}
 	return found, ok
@@ -205,7 +208,8 @@ func (u *update) appendToArray(d types.Dict, owner int, key string, ref types.In
 	list = append(slices.Clone(list), ref)
 	if own, ok := d[key].(types.IndirectRef); ok { // the array is an object of its own
 		entry, _ := u.ctx.FindTableEntryForIndRef(&own)
-		entry.Object, owner = list, own.ObjectNumber.Value()
+		entry.Object = list
+		owner = own.ObjectNumber.Value()
 	} else {
 		d[key] = list
 	}
@@ -216,8 +220,10 @@ func (u *update) appendToArray(d types.Dict, owner int, key string, ref types.In
 // appendTo returns the file with the update.
 func (u *update) appendTo(file []byte) ([]byte, error) {
 	out := bytes.NewBuffer(slices.Concat(file, []byte("\n")))
-	u.ctx.Write.Increment, u.ctx.Write.Offset = true, int64(out.Len())
-	u.ctx.WriteObjectStream, u.ctx.WriteXRefStream = false, u.ctx.Read.UsingXRefStreams // mixing xref tables and streams confuses viewers
+	u.ctx.Write.Increment = true
+	u.ctx.Write.Offset = int64(out.Len())
+	u.ctx.WriteObjectStream = false
+	u.ctx.WriteXRefStream = u.ctx.Read.UsingXRefStreams // mixing xref tables and streams confuses viewers
 	for _, n := range u.changedObjects {
 		u.ctx.Write.IncrementWithObjNr(n)
 	}

@@ -94,7 +94,8 @@ func (b *meetingRecordBuilder) trackSitting(e meeting.Event) {
 func (b *meetingRecordBuilder) endSitting(at time.Time) {
 	if sitting := b.currentSitting(); sitting != nil {
 		sitting.endBreak(at)
-		sitting.ended, sitting.atEnd = true, b.state
+		sitting.ended = true
+		sitting.atEnd = b.state
 	}
 }
 

@@ -62,7 +62,8 @@ func (b *meetingRecordBuilder) trackConsultation(e meeting.Event) {
 
 // finishConsultation builds the record.
 func (b *meetingRecordBuilder) finishConsultation() Consultation {
-	s, h := b.state, b.consultation
+	s := b.state
+	h := b.consultation
 	sent := s.Consultation.Sent
 	if sent.At.IsZero() {
 		return Consultation{}

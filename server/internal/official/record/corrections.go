@@ -78,9 +78,11 @@ func (b *meetingRecordBuilder) withCorrectedSpeakers(history []itemEvent, item m
 	}
 	out := slices.Clone(history)
 	for i, all := range speakers {
-		who, e := all[0], history[i]
+		who := all[0]
+		e := history[i]
 		if who != "" && who != e.speaker && len(slices.Compact(all)) == 1 && nearbySpeechOf(history, i, who, e.sitting) < 0 {
-			out[i].speaker, out[i].isAnswer = who, false
+			out[i].speaker = who
+			out[i].isAnswer = false
 		}
 	}
 	return out

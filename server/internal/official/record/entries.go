@@ -13,10 +13,12 @@ import (
 // A note that belongs to no speech becomes an entry of its own.
 func (b *meetingRecordBuilder) buildEntriesWithNotes(history []itemEvent, item meeting.ItemID, sittings []Sitting) []Entry {
 	history = b.withCorrectedSpeakers(history, item)
-	notes, corrected := make([][]string, len(history)), b.state.Secretariat[item].SpeakerCorrections()
+	notes := make([][]string, len(history))
+	corrected := b.state.Secretariat[item].SpeakerCorrections()
 	var loose []Entry
 	for _, n := range b.state.Secretariat[item].Notes {
-		sitting, i := sittingAt(sittings, n.At), speechIndexAt(history, n.At)
+		sitting := sittingAt(sittings, n.At)
+		i := speechIndexAt(history, n.At)
 		if _, is := corrected[n.ID]; is {
 			i = nearbySpeechOf(history, i, n.Speaker, sitting)
 		}
@@ -58,8 +60,11 @@ func withUnansweredLast(entries []Entry) (out []Entry) {
 	for i, e := range entries {
 		if e.Question != nil && !e.Question.Answered && i < lastAnswer[e.Sitting] {
 			unanswered = append(unanswered, e)
-		} else if out = append(out, e); i == lastAnswer[e.Sitting] {
-			out, unanswered = append(out, unanswered...), nil
+		} else {
+			out = append(out, e)
+			if i == lastAnswer[e.Sitting] {
+				out, unanswered = append(out, unanswered...), nil
+			}
 		}
 	}
 	return out

@@ -74,7 +74,8 @@ func invitationOf(s, latest meeting.State) Invitation {
 		}
 		planned := PlannedItem{ID: id, Number: numbers[id], Restricted: item.Restricted || latest.Items[id].Restricted}
 		if !planned.Restricted {
-			planned.Title, planned.Unit = s.ItemDetails(id).Title, s.ItemDetails(id).Unit
+			planned.Title = s.ItemDetails(id).Title
+			planned.Unit = s.ItemDetails(id).Unit
 		}
 		out.Agenda = append(out.Agenda, planned)
 	}

@@ -76,8 +76,11 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 	case meeting.FloorGiven:
 		h := b.item(e.Item)
 		h.endSpeech(e.At)
-		next.speaker, next.isAnswer, next.hasFloor = body.Person, h.calledToAnswer == body.Person, true
-		h.entries, h.calledToAnswer = append(h.entries, next), ""
+		next.speaker = body.Person
+		next.isAnswer = h.calledToAnswer == body.Person
+		next.hasFloor = true
+		h.entries = append(h.entries, next)
+		h.calledToAnswer = ""
 	case meeting.SpeechEnded, meeting.FloorCleared:
 		b.item(e.Item).endSpeech(e.At)
 		return
@@ -112,7 +115,8 @@ func (h *itemHistory) endSpeech(at time.Time) {
 	for i, e := range slices.Backward(h.entries) {
 		if e.speaker != "" && !e.continuesInterruptedSpeech {
 			if e.hasFloor {
-				h.entries[i].hasFloor, h.entries[i].duration = false, at.Sub(e.at)
+				h.entries[i].hasFloor = false
+				h.entries[i].duration = at.Sub(e.at)
 			}
 			return
 		}
@@ -137,19 +141,22 @@ func (b *meetingRecordBuilder) trackItemEnd(e meeting.Event) {
 	}
 	if set.State == meeting.Done {
 		b.item(set.ID).wasEndedAutomatically = false
-		b.doneItems, b.doneAt = append(b.doneItems, b.item(set.ID)), e.At
+		b.doneItems = append(b.doneItems, b.item(set.ID))
+		b.doneAt = e.At
 	}
 }
 
 // trackRunningItem notes the sitting, chair, reporter and audience of the item that is running now.
 func (b *meetingRecordBuilder) trackRunningItem(e meeting.Event) {
-	id, sitting := b.state.Current, b.currentSittingNumber()
+	id := b.state.Current
+	sitting := b.currentSittingNumber()
 	if id == "" || sitting == 0 {
 		return
 	}
 	h := b.item(id)
 	if !slices.Contains(h.sittingNumbers, sitting) {
-		h.sittingNumbers, h.openedAtBySitting[sitting] = append(h.sittingNumbers, sitting), e.At
+		h.sittingNumbers = append(h.sittingNumbers, sitting)
+		h.openedAtBySitting[sitting] = e.At
 	}
 	if s := b.sittings[sitting-1]; s.firstItemAt.IsZero() {
 		s.firstItemAt = e.At
@@ -246,12 +253,15 @@ func (h *itemHistory) setState(to meeting.ItemState, next itemEvent) {
 // when the chair calls it. If the person who must answer is speaking when it is called, the rest of their speech is
 // recorded after the question.
 func (b *meetingRecordBuilder) placeQuestion(item meeting.ItemID, id floor.QuestionID, next itemEvent) {
-	h, f := b.item(item), b.state.Contents[item].Floor
+	h := b.item(item)
+	f := b.state.Contents[item].Floor
 	q, _ := f.Question(id)
 	question := next
-	question.question, question.wasCalled = id, q.State == floor.CalledForAnswer
+	question.question = id
+	question.wasCalled = q.State == floor.CalledForAnswer
 	if q.State == floor.Asked && item != b.state.Current {
-		question.arrivedEarly, question.arrivedLate = !q.Late, q.Late
+		question.arrivedEarly = !q.Late
+		question.arrivedLate = q.Late
 	}
 	for _, other := range b.items { // the question may have moved
 		if slices.ContainsFunc(other.entries, func(x itemEvent) bool { return x.question == id && x.sitting != next.sitting }) {
@@ -262,7 +272,9 @@ func (b *meetingRecordBuilder) placeQuestion(item meeting.ItemID, id floor.Quest
 	switch {
 	case q.State == floor.Asked: // the speaker has not been asked to answer it
 	case f.Speech.Person == q.To:
-		next.speaker, next.continuesInterruptedSpeech, next.isAnswer = q.To, true, q.State == floor.CalledForAnswer
+		next.speaker = q.To
+		next.continuesInterruptedSpeech = true
+		next.isAnswer = q.State == floor.CalledForAnswer
 		h.entries = append(h.entries, next)
 	case q.State == floor.CalledForAnswer:
 		h.calledToAnswer = q.To
@@ -270,15 +282,18 @@ func (b *meetingRecordBuilder) placeQuestion(item meeting.ItemID, id floor.Quest
 }
 
 func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sittings []Sitting) Item {
-	h, details := b.item(id), b.state.ItemDetails(id)
+	h := b.item(id)
+	details := b.state.ItemDetails(id)
 	out := Item{ID: id, Number: number, Title: details.Title, Unit: details.Unit, UnitID: details.UnitID, Restricted: b.state.Items[id].Restricted,
 		Audience: slices.Sorted(maps.Keys(h.audience)), Sittings: h.sittingNumbers, Chair: b.lastChairOf(h), Conclusion: b.conclusion(id)}
-	out.Parent, out.Kind = b.state.Items[id].Parent, b.state.Items[id].Kind
+	out.Parent = b.state.Items[id].Parent
+	out.Kind = b.state.Items[id].Kind
 	if len(h.sittingNumbers) == 0 {
 		out.Audience = b.state.Items[id].Audience
 	}
 	out.Entries = b.buildEntriesWithNotes(h.entries, id, sittings)
-	out.Outcome, out.Documents = b.outcome(id), b.state.Contents[id].Documents
+	out.Outcome = b.outcome(id)
+	out.Documents = b.state.Contents[id].Documents
 	out.VoteSettings = b.voteSettings(id, sittings)
 	for _, e := range out.Entries {
 		if e.Vote != nil {
@@ -286,7 +301,8 @@ func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sitt
 		}
 	}
 	if out.Outcome == NotOpened || (out.Outcome == Postponed || out.Outcome == Withdrawn) && !b.wasTreated(id) {
-		out.Sittings, out.Chair = nil, Person{}
+		out.Sittings = nil
+		out.Chair = Person{}
 	}
 	out.Reporter = b.reporterOf(h, out.Sittings, sittings)
 	return out

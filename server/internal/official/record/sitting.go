@@ -48,7 +48,8 @@ func (h *sittingHistory) started() time.Time {
 
 func (h *sittingHistory) endBreak(at time.Time) {
 	if !h.pausedAt.IsZero() {
-		h.breaks, h.pausedAt = h.breaks+at.Sub(h.pausedAt), time.Time{}
+		h.breaks = h.breaks + at.Sub(h.pausedAt)
+		h.pausedAt = time.Time{}
 	}
 }
 
@@ -118,16 +119,20 @@ func (s *Sitting) add(a Attendee) {
 // attendee completes a person's attendance with their membership and their reply to the invitation.
 func (h *sittingHistory) attendee(p Person, attended meeting.Attendance) Attendee {
 	a := Attendee{Attendance: attended}
-	a.Participant, a.Represents = p, h.people[p.StandInFor]
+	a.Participant = p
+	a.Represents = h.people[p.StandInFor]
 	if p.StandInFor != "" && a.Represents.Person == "" {
 		a.Represents, _ = h.atEnd.Person(p.StandInFor)
 	}
 	membership := h.memberships[p.Person]
-	a.MemberFrom, a.MemberUntil = membership.From, membership.To
+	a.MemberFrom = membership.From
+	a.MemberUntil = membership.To
 	if !a.MemberUntil.IsZero() && !a.Attended && !h.onVoteRoll[p.Person] {
 		// The person's membership was removed, and they neither attended nor were counted in a vote. Treat the removal
 		// as a correction of the participant list: the person was never a member.
-		a.Member, a.MemberFrom, a.MemberUntil = false, time.Time{}, time.Time{}
+		a.Member = false
+		a.MemberFrom = time.Time{}
+		a.MemberUntil = time.Time{}
 	}
 	_, wasInvited := h.atStart.People[p.Person]
 	a.Late = wasInvited && !p.IsGuest() && attendance.IsLate(a.Arrived, h.atStart.ArrivalDeadline())
@@ -136,7 +141,8 @@ func (h *sittingHistory) attendee(p Person, attended meeting.Attendance) Attende
 		return a
 	}
 	reply := h.atEnd.InvitationAnswerOf(p.Person)
-	if later := h.stateWithLatestReplies.InvitationAnswerOf(p.Person); later.Reply == meeting.Absent || later.Reply == meeting.SendsSubstitute {
+	later := h.stateWithLatestReplies.InvitationAnswerOf(p.Person)
+	if later.Reply == meeting.Absent || later.Reply == meeting.SendsSubstitute {
 		reply = later
 	}
 	a.AbsenceReason = reply.Reason
@@ -182,7 +188,8 @@ func (h *sittingHistory) minuteTaker(s Sitting) (best Person) {
 			score = 1
 		}
 		if score > bestScore {
-			best, bestScore = p, score
+			best = p
+			bestScore = score
 		}
 	}
 	return best

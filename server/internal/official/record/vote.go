@@ -39,7 +39,8 @@ func (b *meetingRecordBuilder) voteSettings(item meeting.ItemID, sittings []Sitt
 		if stored.Title == "" || !v.HasResult() {
 			stored = b.state.BuildVoteRecord(item, v)
 		}
-		setting, n := VoteSetting{Voting: sealed.Preview(v), Document: stored.About}, sittingAt(sittings, v.Closed)
+		setting := VoteSetting{Voting: sealed.Preview(v), Document: stored.About}
+		n := sittingAt(sittings, v.Closed)
 		if n > 0 && !v.Plan.InAdvance {
 			setting.People = b.sittings[n-1].people
 		} else {
@@ -47,9 +48,11 @@ func (b *meetingRecordBuilder) voteSettings(item meeting.ItemID, sittings []Sitt
 		}
 		setting.Secretary = setting.People[stored.Secretary]
 		if n > 0 {
-			setting.Place, setting.Secretary = sittings[n-1].Place, sittings[n-1].Secretary
+			setting.Place = sittings[n-1].Place
+			setting.Secretary = sittings[n-1].Secretary
 		}
-		if setting.Chair = setting.People[stored.Presiding]; stored.Presiding == "" {
+		setting.Chair = setting.People[stored.Presiding]
+		if stored.Presiding == "" {
 			planned := b.state
 			if len(b.sittings) > 0 {
 				planned = b.sittings[0].atStart

@@ -50,7 +50,8 @@ func (x *Extender) Extend(ctx context.Context, old Extension, signatures []docum
 	if err != nil {
 		return old, err
 	}
-	data, out := ValidationDataOf(set, signatures, x.Now, old.Complete), old
+	data := ValidationDataOf(set, signatures, x.Now, old.Complete)
+	out := old
 	isCertified := !slices.ContainsFunc(signatures, func(s document.Signature) bool { return !s.IsCertified() })
 	// The second round adds the certificates of the first round's timestamp. B-LTA also needs it if that one stands in for a
 	// signature's own timestamp.
@@ -64,9 +65,11 @@ func (x *Extender) Extend(ctx context.Context, old Extension, signatures []docum
 			return out, err
 		}
 		stamped, token, err := x.addTimestamp(ctx, file)
-		if out.TimestampErr = x.timestampErr; x.timestampErr != nil {
+		out.TimestampErr = x.timestampErr
+		if x.timestampErr != nil {
 			if out.Timestamp.IsZero() {
-				out.File, out.Complete = file, isCertified && !data.Incomplete
+				out.File = file
+				out.Complete = isCertified && !data.Incomplete
 			} else if round > 0 {
 				out.Complete = old.Complete // this attempt did not finish
 			}
@@ -78,7 +81,9 @@ func (x *Extender) Extend(ctx context.Context, old Extension, signatures []docum
 			data = ValidationDataOf(set, signatures, token.Time, old.Complete)
 		}
 		set.AddValidationData(&data, token.Certificates, token.Time)
-		out.File, out.Timestamp, out.Complete = stamped, token.Time, !data.Incomplete
+		out.File = stamped
+		out.Timestamp = token.Time
+		out.Complete = !data.Incomplete
 	}
 	return out, nil
 }

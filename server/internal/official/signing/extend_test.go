@@ -71,7 +71,8 @@ func (f *longTermFixture) signatures(file []byte) []document.Signature {
 	set, setErr := f.store.Current(f.t.Context())
 	f.must(errors.Join(err, setErr))
 	for i := range info.Signatures {
-		if info.Signatures[i].CheckTrust(set); info.Signatures[i].State != document.SignatureIntact {
+		info.Signatures[i].CheckTrust(set)
+		if info.Signatures[i].State != document.SignatureIntact {
 			f.t.Fatalf("signature %d is %s", i+1, info.Signatures[i].State)
 		}
 	}
@@ -81,7 +82,8 @@ func (f *longTermFixture) signatures(file []byte) []document.Signature {
 func (f *longTermFixture) extend(old Extension, at time.Time) Extension {
 	yield := func(_ context.Context, wait func()) error { wait(); return nil }
 	out, err := (&Extender{Worker: pool, Trust: f.store, Now: at, Yield: yield}).Extend(f.t.Context(), old, f.signatures(old.File))
-	if f.must(err); !bytes.HasPrefix(out.File, old.File) {
+	f.must(err)
+	if !bytes.HasPrefix(out.File, old.File) {
 		f.t.Fatal("the issued bytes have changed")
 	}
 	return out
@@ -99,7 +101,8 @@ func TestExtendAddsOnlyWhatIsMissing(t *testing.T) { // [O19]
 		t.Error("the data is complete although the certificate has expired")
 	}
 	f.useServer(signtest.NewTimestampAuthority().ServeTimestamps(t, time.Now).URL)
-	if got := f.extend(offline, time.Now()); !errors.Is(got.TimestampErr, trust.ErrUntrustedAuthority) || len(got.File) != len(offline.File) {
+	got := f.extend(offline, time.Now())
+	if !errors.Is(got.TimestampErr, trust.ErrUntrustedAuthority) || len(got.File) != len(offline.File) {
 		t.Errorf("with an unknown authority: %v", got.TimestampErr)
 	}
 	f.useServer(server.URL)
@@ -124,7 +127,8 @@ func TestExtendAddsOnlyWhatIsMissing(t *testing.T) { // [O19]
 
 func TestExtendJudgesAtTheCertifiedTimeIfTheRoomsClockIsBehind(t *testing.T) { // [O19]
 	f := newLongTermFixture(t)
-	issued, trueTime := f.seal(), time.Now().AddDate(0, 0, 12) // the signer's list has expired by then
+	issued := f.seal()
+	trueTime := time.Now().AddDate(0, 0, 12) // the signer's list has expired by then
 	f.must(f.store.Add(t.Context(), f.authority.RevocationListAt(trueTime.AddDate(0, 0, -1)), "admin", now))
 	f.useServer(f.authority.ServeTimestamps(t, func() time.Time { return trueTime }).URL)
 	if got := f.extend(Extension{File: issued}, time.Now()); got.Timestamp.IsZero() || got.Complete || !got.LacksValidationData {
@@ -134,7 +138,8 @@ func TestExtendJudgesAtTheCertifiedTimeIfTheRoomsClockIsBehind(t *testing.T) { /
 
 func TestExtendIsIncompleteIfTheSecondTimestampFails(t *testing.T) { // [O19]
 	f := newLongTermFixture(t)
-	issued, gone := f.seal(), f.authority.ServeTimestamps(t, time.Now)
+	issued := f.seal()
+	gone := f.authority.ServeTimestamps(t, time.Now)
 	gone.Close()
 	f.useServer(f.authority.ServeTimestamps(t, func() time.Time { f.useServer(gone.URL); return time.Now() }).URL)
 	half := f.extend(Extension{File: issued}, time.Now())
@@ -157,7 +162,9 @@ func TestLaterRevocationListsAffectOnlyUncertifiedSignatures(t *testing.T) { // 
 	f := newLongTermFixture(t)
 	uncertified := f.issue(f.seal())
 	f.useServer(f.authority.ServeTimestamps(t, time.Now).URL)
-	certified, tomorrow, afterExpiry := f.issue(f.seal()), time.Now().AddDate(0, 0, 1), time.Now().AddDate(4, 0, 0)
+	certified := f.issue(f.seal())
+	tomorrow := time.Now().AddDate(0, 0, 1)
+	afterExpiry := time.Now().AddDate(4, 0, 0)
 	if uncertified.Complete || !certified.Complete || !certified.Timestamp.IsZero() {
 		t.Errorf("complete at issuing: %t without tokens, %t with them", uncertified.Complete, certified.Complete)
 	}
@@ -221,7 +228,8 @@ func TestPyHankoAcceptsExtendedFilesAfterTheCertificateHasExpired(t *testing.T) 
 	}
 	files["archived after a newer list"] = f.extend(earlier, time.Now()).File
 	for name, file := range files {
-		if out := validate(file, "--ltv-profile", "pades-lta", "--force-revinfo"); strings.Count(out, ":INTACT:TRUSTED") != 2 || strings.Contains(out, "ILLEGAL") {
+		out := validate(file, "--ltv-profile", "pades-lta", "--force-revinfo")
+		if strings.Count(out, ":INTACT:TRUSTED") != 2 || strings.Contains(out, "ILLEGAL") {
 			t.Errorf("%s: %s", name, out)
 		}
 		if out := runProgram(t, "verapdf", "--flavour", "2b", "--format", "text", signtest.WriteFile(t, "a.pdf", file)); !strings.Contains(out, "PASS ") {

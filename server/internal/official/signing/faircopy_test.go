@@ -44,7 +44,8 @@ func extractPages(t *testing.T, content []byte) (pages []faircopy.Page) {
 	info, err := pool.Inspect(t.Context(), file)
 	for n, size := range info.PageSizes {
 		words, textErr := pool.Text(t.Context(), file, n+1)
-		pages, err = append(pages, faircopy.Page{Size: size, Text: words}), errors.Join(err, textErr)
+		pages = append(pages, faircopy.Page{Size: size, Text: words})
+		err = errors.Join(err, textErr)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -89,7 +90,9 @@ func TestDraftMustAgreeWithTheRecord(t *testing.T) { // [O16]
 			d.Body[1] = decree30.Paragraph("Nghị quyết này được thông qua ngày 28 tháng 12 năm 2026./.")
 		}, ""},
 		"spaces lost, symbol unfinished": {func(d *decree30.Document) {
-			d.Head.Issuer, d.Head.Number, d.Right.Lines = []string{"HỘI ĐỒNG NHÂN DÂN", "XÃTÂN MINH"}, "……/NQ-", []string{"CHỦTỊCH"}
+			d.Head.Issuer = []string{"HỘI ĐỒNG NHÂN DÂN", "XÃTÂN MINH"}
+			d.Head.Number = "……/NQ-"
+			d.Right.Lines = []string{"CHỦTỊCH"}
 		}, protocol.CodeTextUnfinished},
 		"amount": {func(d *decree30.Document) {
 			d.Body[0] = decree30.Paragraph("Điều 1. Chi 150 tỷ đồng cho điện, đường...")
@@ -112,7 +115,8 @@ func TestFilledBlankHasTheStyleAndSizeOfItsLine(t *testing.T) { // [O16]
 	for _, isItalic := range []bool{false, true} {
 		file := draftResolution(t, func(d *decree30.Document) {
 			d.Body[1] = decree30.Text{Runs: []decree30.Run{{Text: "Xét Tờ trình ngày … tháng 12 năm 2026./.", Italic: isItalic}}}
-			if d.FontSize = 13; isItalic {
+			d.FontSize = 13
+			if isItalic {
 				d.FontSize = 14
 			}
 		})

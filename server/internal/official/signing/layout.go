@@ -21,7 +21,8 @@ func rectOf(a official.Anchor) pades.Rect {
 
 // layOut returns the signature fields for a role, in the order of signing.
 func layOut(r Request, signerName string) (fields []pades.Field) {
-	anchors, at := r.Version.Anchors, r.Time.In(workday.VietnamTimeZone)
+	anchors := r.Version.Anchors
+	at := r.Time.In(workday.VietnamTimeZone)
 	place := map[official.SignerRole]official.Anchor{official.SecretarySigner: anchors.Secretary, official.ChairSigner: anchors.Chair, official.Seal: anchors.Seal}[r.Role]
 	f := pades.Field{SignerName: signerName, Time: at, Page: max(place.Page, 1)}
 	caption := pades.Text{Rect: rectOf(place), Text: "Ký số bởi:\n" + signerName + "\n" + datefmt.Stamp(at), Size: captionFontSize, Color: blue}
@@ -30,13 +31,16 @@ func layOut(r Request, signerName string) (fields []pades.Field) {
 			fields = append(fields, pades.Field{SignerName: signerName, Time: at, Page: page, Texts: texts})
 		}
 		// Text over the chair's signature would be unreadable, so the caption stays to the left of it.
-		f.Overlap, caption.Color, caption.Rect.Width = rectOf(anchors.Chair), red, anchors.Chair.X-place.X
+		f.Overlap = rectOf(anchors.Chair)
+		caption.Color = red
+		caption.Rect.Width = anchors.Chair.X - place.X
 		caption.Size = sealCaptionFontSize
 	}
 	switch {
 	case place.Page == 0: // the document has no signature block, so the signature is invisible
 	case len(r.Image) > 0:
-		f.Image, f.ImageRect = r.Image, rectOf(place)
+		f.Image = r.Image
+		f.ImageRect = rectOf(place)
 	default:
 		f.Texts = []pades.Text{caption}
 	}

@@ -28,7 +28,8 @@ func AssignRoles(bindings map[string]roster.Certificate, kind official.Kind, v o
 	added []signature.Added,
 ) ([]official.Signature, error) {
 	var out []official.Signature
-	missing, counted := v.MissingSignatures(kind), map[string]bool{}
+	missing := v.MissingSignatures(kind)
+	counted := map[string]bool{}
 	areTimestamped := !slices.ContainsFunc(added, func(s signature.Added) bool { return !s.IsCertified() })
 	for _, s := range added {
 		bound, known := bindings[roster.FingerprintOf(s.Certificate)]

@@ -38,7 +38,8 @@ func TestAssignRoles(t *testing.T) {
 		for signer := range strings.FieldsSeq(c.signers) {
 			signer, final := strings.CutSuffix(signer, "!")
 			s := signature.Added{Final: final}
-			s.SignerName, s.Certificate = signer, []byte(signer)
+			s.SignerName = signer
+			s.Certificate = []byte(signer)
 			added = append(added, s)
 		}
 		var v official.Version

@@ -80,7 +80,8 @@ func checkCertificate(c *x509.Certificate, now time.Time) error {
 // advance prepares the next field on file, or finishes the session. It changes nothing if it fails.
 func (s *Session) advance(ctx context.Context, file []byte) error {
 	if len(s.fields) == 0 {
-		s.pending, s.signed = nil, file
+		s.pending = nil
+		s.signed = file
 		return nil
 	}
 	prepared, err := s.worker.RunJob(ctx, PrepareJob, file, s.fields[0])
@@ -89,7 +90,8 @@ func (s *Session) advance(ctx context.Context, file []byte) error {
 	}
 	pending, err := pades.NewPending(prepared, s.chain)
 	if err == nil {
-		s.pending, s.fields = pending, s.fields[1:]
+		s.pending = pending
+		s.fields = s.fields[1:]
 	}
 	return err
 }

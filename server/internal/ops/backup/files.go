@@ -111,7 +111,8 @@ func (f *encryptedFile) encrypt(key serverKey, plain contentWriter) contentWrite
 		if err != nil {
 			return err
 		}
-		recorder, sum := &fileKeyRecorder{Recipient: recipient}, newHashingWriter()
+		recorder := &fileKeyRecorder{Recipient: recipient}
+		sum := newHashingWriter()
 		w, err := age.Encrypt(io.MultiWriter(out, sum), recorder)
 		if err != nil {
 			return err
@@ -122,7 +123,9 @@ func (f *encryptedFile) encrypt(key serverKey, plain contentWriter) contentWrite
 		if err := w.Close(); err != nil {
 			return err
 		}
-		f.Size, f.SHA256, f.fileKey = sum.size, sum.sum(), recorder.fileKey
+		f.Size = sum.size
+		f.SHA256 = sum.sum()
+		f.fileKey = recorder.fileKey
 		return nil
 	}
 }

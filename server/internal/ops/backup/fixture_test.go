@@ -51,8 +51,12 @@ func noErr(t testing.TB, err error) {
 func openRoom(t testing.TB, data string) *testRoom {
 	t.Helper()
 	r := &testRoom{t: t, dataDir: data, db: must(sqlite.Open(t.Context(), data))}
-	r.ballotStore, r.blobs = must(ballots.Open(t.Context(), data)), must(blob.Open(filepath.Join(data, "documents")))
-	t.Cleanup(func() { _, _ = r.db.Close(), r.ballotStore.Close() })
+	r.ballotStore = must(ballots.Open(t.Context(), data))
+	r.blobs = must(blob.Open(filepath.Join(data, "documents")))
+	t.Cleanup(func() {
+		_ = r.db.Close()
+		_ = r.ballotStore.Close()
+	})
 	return r
 }
 
@@ -121,7 +125,9 @@ func (r *testRoom) restore(path string) *testRoom {
 	noErr(r.t, b.Verify(r.t.Context()))
 	noErr(r.t, b.Restore(r.t.Context(), data))
 	restoredRoom := openRoom(r.t, data)
-	restoredRoom.key, restoredRoom.documentHash, restoredRoom.seq = r.key, r.documentHash, uint64(restoredRoom.countEvents()) //nolint:gosec // not negative
+	restoredRoom.key = r.key
+	restoredRoom.documentHash = r.documentHash
+	restoredRoom.seq = uint64(restoredRoom.countEvents()) //nolint:gosec // not negative
 	return restoredRoom
 }
 
@@ -149,7 +155,8 @@ func readTree(t testing.TB, root string) map[string][]byte {
 // as when a failing disk corrupts the file.
 func flipByte(t testing.TB, path string, silent bool) {
 	t.Helper()
-	modified, content := must(os.Stat(path)).ModTime(), must(os.ReadFile(path))
+	modified := must(os.Stat(path)).ModTime()
+	content := must(os.ReadFile(path))
 	content[len(content)-3] ^= 1
 	writeTestFile(t, path, string(content))
 	if !silent {

@@ -7,7 +7,8 @@ import (
 )
 
 func TestListContentsTellsWhichBackupsHoldAFile(t *testing.T) {
-	r, folder := newRoom(t), t.TempDir()
+	r := newRoom(t)
+	folder := t.TempDir()
 	s := r.scheduler(folder)
 	s.backUpOnce(t, false)
 	hash := r.upload(randomBytes(100), 1)

@@ -245,7 +245,8 @@ func ConfirmKeyStored(dataDir, code string) error {
 	if err != nil {
 		return err
 	}
-	if code = normalizeKeyText(code); len(code) < sheet.ConfirmationCodeLength || !strings.HasSuffix(key.identity.String(), code) {
+	code = normalizeKeyText(code)
+	if len(code) < sheet.ConfirmationCodeLength || !strings.HasSuffix(key.identity.String(), code) {
 		return ErrWrongConfirmationCode
 	}
 	if err := key.serverKey().save(dataDir); err != nil {

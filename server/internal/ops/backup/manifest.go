@@ -58,7 +58,8 @@ type encryptedFileInfo struct {
 
 // sign signs the manifest with key and returns the contents of the manifest file.
 func (m *manifest) sign(key serverKey) ([]byte, error) {
-	m.FormatVersion, m.SignerPublicKey = formatVersion, key.signerPublicKeyHex()
+	m.FormatVersion = formatVersion
+	m.SignerPublicKey = key.signerPublicKeyHex()
 	body, err := json.MarshalIndent(m, "", " ")
 	if err != nil {
 		return nil, err

@@ -67,7 +67,8 @@ func (b *Backup) load() (err error) {
 		} else if err != nil {
 			return fmt.Errorf("%w: %w", ErrDamaged, err)
 		}
-		b.fsys, name = b.zip, backupNameInsideZip+manifestSuffix
+		b.fsys = b.zip
+		name = backupNameInsideZip + manifestSuffix
 		if _, err := fs.Stat(b.zip, sqlite.FileName); err == nil { // an unencrypted database
 			return ErrPreReleaseFormat
 		}
@@ -77,7 +78,9 @@ func (b *Backup) load() (err error) {
 	} else if err != nil {
 		return err
 	}
-	b.RoomID, b.Created, b.KeyID = b.manifest.RoomID, b.manifest.Created, keyID(b.manifest.SignerPublicKey)
+	b.RoomID = b.manifest.RoomID
+	b.Created = b.manifest.Created
+	b.KeyID = keyID(b.manifest.SignerPublicKey)
 	if b.key != nil && b.key.serverKey().signerPublicKeyHex() != b.manifest.SignerPublicKey {
 		return fmt.Errorf("%w: it names the key %s, and this key is %s", ErrWrongKey, b.KeyID, keyID(b.key.serverKey().signerPublicKeyHex()))
 	}

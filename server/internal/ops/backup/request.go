@@ -34,7 +34,8 @@ func (s *Scheduler) State() protocol.Backups {
 // serveRequests makes one backup for all requests so far, and reports whether there were any.
 func (s *Scheduler) serveRequests(ctx context.Context) bool {
 	s.mu.Lock()
-	count, served := s.requestCount, s.servedRequestCount
+	count := s.requestCount
+	served := s.servedRequestCount
 	s.mu.Unlock()
 	if count == served {
 		return false
@@ -56,5 +57,6 @@ func (s *Scheduler) publishList() {
 	isOnDataDisk := len(listed) > 0 && AreOnSameDisk(s.DataDir, s.BackupDir)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.listed, s.isOnDataDisk = listed, isOnDataDisk
+	s.listed = listed
+	s.isOnDataDisk = isOnDataDisk
 }

@@ -120,7 +120,8 @@ func moveRestoredFilesToDataDir(temp, dataDir string) error {
 	// If the operator has already put trusted root certificates into the data folder, they are kept instead of the
 	// certificates from the backup.
 	if _, err := os.Lstat(filepath.Join(dataDir, "authorities")); err != nil {
-		if err := os.Rename(filepath.Join(temp, "authorities"), filepath.Join(dataDir, "authorities")); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		err := os.Rename(filepath.Join(temp, "authorities"), filepath.Join(dataDir, "authorities"))
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 	}

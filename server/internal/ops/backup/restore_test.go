@@ -125,14 +125,16 @@ func TestManualRecoveryWithAge(t *testing.T) {
 	s := r.scheduler(t.TempDir())
 	s.backUpOnce(t, true)
 	file, _ := r.writeBackupFile()
-	unzipped, z := t.TempDir(), must(zip.OpenReader(file))
+	unzipped := t.TempDir()
+	z := must(zip.OpenReader(file))
 	noErr(t, errors.Join(os.CopyFS(unzipped, z), z.Close()))
 	key := filepath.Join(t.TempDir(), "key.txt")
 	writeTestFile(t, key, r.key.identity.String()+"\n")
 	for dir, name := range map[string]string{s.series.dir(): s.series.state.LastBackupName, unzipped: backupNameInsideZip} {
 		out := filepath.Join(t.TempDir(), "data")
 		cmd := exec.CommandContext(t.Context(), "sh", "-ec", string(script[1])) //nolint:gosec // from our own manual
-		cmd.Dir, cmd.Env = dir, append(os.Environ(), "KEY="+key, "OUT="+out, "NAME="+name)
+		cmd.Dir = dir
+		cmd.Env = append(os.Environ(), "KEY="+key, "OUT="+out, "NAME="+name)
 		if text, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("%v: %s", err, text)
 		}
@@ -210,8 +212,10 @@ func TestDamagedOrForgedBackupsAreRefused(t *testing.T) {
 	large := r.upload(randomBytes(200<<10), 1) // more than one age chunk
 	s := r.scheduler(t.TempDir())
 	s.backUpOnce(t, true)
-	key, name := r.key.serverKey(), s.series.state.LastBackupName
-	doc, manifestFile := key.documentFileName(large), name+manifestSuffix
+	key := r.key.serverKey()
+	name := s.series.state.LastBackupName
+	doc := key.documentFileName(large)
+	manifestFile := name + manifestSuffix
 	foreignKey := must(createKey(t.TempDir())).serverKey()
 	resign := func(signingKey serverKey, change func(*manifest)) func() {
 		return func() {
@@ -273,7 +277,8 @@ func TestSkipDamagedRestoresTheRest(t *testing.T) {
 	s := r.scheduler(t.TempDir())
 	s.backUpOnce(t, true)
 	flipByte(t, filepath.Join(s.series.dir(), lost), true)
-	b, data := must(Open(s.BackupDir, r.key)), t.TempDir()
+	b := must(Open(s.BackupDir, r.key))
+	data := t.TempDir()
 	b.SkipDamagedDocuments = true
 	noErr(t, b.Restore(t.Context(), data))
 	if got := must(listDocuments(data)); !slices.Equal(got, []string{r.documentHash}) || !slices.Equal(b.SkippedDocuments, []string{lost}) {
@@ -282,7 +287,8 @@ func TestSkipDamagedRestoresTheRest(t *testing.T) {
 }
 
 func TestPreReleaseBackupsAreRefused(t *testing.T) {
-	r, folder := newRoom(t), t.TempDir()
+	r := newRoom(t)
+	folder := t.TempDir()
 	key := r.key.serverKey()
 	body := fmt.Sprintf(`{"format": 2, "name": "b", "signer": %q}`, key.signerPublicKeyHex())
 	signed := fmt.Sprintf(`{"signature": "%x", "manifest": %s}`, ed25519.Sign(key.signingKey(), []byte(signatureContext+body)), body)
@@ -291,7 +297,8 @@ func TestPreReleaseBackupsAreRefused(t *testing.T) {
 	writeTestFile(t, filepath.Join(series, "b.json"), signed)
 	archive := func(name, content string) string {
 		var out bytes.Buffer
-		z, path := zip.NewWriter(&out), filepath.Join(t.TempDir(), "room.backup")
+		z := zip.NewWriter(&out)
+		path := filepath.Join(t.TempDir(), "room.backup")
 		must(io.WriteString(must(z.Create(name)), content))
 		noErr(t, z.Close())
 		writeTestFile(t, path, out.String())
@@ -337,7 +344,8 @@ func TestKeyLifecycle(t *testing.T) {
 			t.Errorf("%s still has the key", name)
 		}
 	}
-	if _, err := LoadUnconfirmedKey(data); !errors.Is(err, ErrKeyNotOnServer) || must(EnsureKey(data)) || must(loadKey(data)).signerPublicKeyHex() != key.serverKey().signerPublicKeyHex() {
+	_, err := LoadUnconfirmedKey(data)
+	if !errors.Is(err, ErrKeyNotOnServer) || must(EnsureKey(data)) || must(loadKey(data)).signerPublicKeyHex() != key.serverKey().signerPublicKeyHex() {
 		t.Errorf("after Confirm: %v, or the key has changed", err)
 	}
 	printed := regexp.MustCompile(`(?s)<pre>(.*?)</pre>`).FindStringSubmatch(string(must(key.Sheet("R", "").HTML())))[1]

@@ -120,14 +120,17 @@ func (s *Scheduler) Run(ctx context.Context) {
 		runPeriodically(ctx, func() { s.runDueWork(ctx) })
 	})
 	// Problems are reported from this goroutine, because the worker may hang.
-	reported, unconfirmed := OK, IsKeyUnconfirmed(s.DataDir)
+	reported := OK
+	unconfirmed := IsKeyUnconfirmed(s.DataDir)
 	runPeriodically(ctx, func() {
 		problem, err := s.updateOverdueStatus()
 		if problem != reported && problem != OK {
 			s.Log.Error("backups are not being made; meetings continue", "problem", string(problem), "folder", s.BackupDir, "do", adviceByProblem[problem], "err", err)
 		}
 		if now := IsKeyUnconfirmed(s.DataDir); problem != reported || now != unconfirmed {
-			if reported, unconfirmed = problem, now; s.OnChange != nil {
+			reported = problem
+			unconfirmed = now
+			if s.OnChange != nil {
 				s.OnChange()
 			}
 		}
@@ -182,11 +185,13 @@ func (s *Scheduler) runAndRecordResult(ctx context.Context, do func(context.Cont
 			err = fmt.Errorf("panic: %v\n%s", v, debug.Stack())
 		}
 		if err != nil {
-			s.nextAttemptAt, s.nextIntegrityCheckAt = time.Now().Add(retryInterval), time.Time{}
+			s.nextAttemptAt = time.Now().Add(retryInterval)
+			s.nextIntegrityCheckAt = time.Time{}
 		}
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		if s.lastProgressAt = (time.Time{}); ctx.Err() == nil {
+		s.lastProgressAt = (time.Time{})
+		if ctx.Err() == nil {
 			s.lastErr = err
 		}
 	}()
@@ -201,7 +206,8 @@ func (s *Scheduler) start(ctx context.Context) error {
 	s.series = backupSeries{dataDir: s.DataDir, folder: s.BackupDir, state: saved, onProgress: s.recordProgress}
 	s.backupDue = true // the last run may have ended before its backup, and commands may have changed the folder since
 	shortRuns := saved.ServerStartsSinceLastCheck
-	if saved.ServerStartsSinceLastCheck++; shortRuns < maxRunsWithoutCheck {
+	saved.ServerStartsSinceLastCheck++
+	if shortRuns < maxRunsWithoutCheck {
 		s.nextAttemptAt = time.Now().Add(startDelay)
 	}
 	if err := saved.save(s.DataDir); err != nil {
@@ -270,7 +276,8 @@ func (s *Scheduler) pollActivity() {
 		s.changesDueAt = time.Now().Add(changeDelay)
 	}
 	if now.UrgentChanges != s.seen.UrgentChanges {
-		s.backupDue, s.nextAttemptAt = true, time.Time{}
+		s.backupDue = true
+		s.nextAttemptAt = time.Time{}
 	}
 	s.seen = now
 }
@@ -278,7 +285,8 @@ func (s *Scheduler) pollActivity() {
 // BackUpPendingChanges makes a last backup, unless the newest one has everything. Call it after Run has returned and the
 // room accepts no more changes. On a hung share it may outlast ctx.
 func (s *Scheduler) BackUpPendingChanges(ctx context.Context) error {
-	if s.pollActivity(); !s.backupDue && s.changesDueAt.IsZero() {
+	s.pollActivity()
+	if !s.backupDue && s.changesDueAt.IsZero() {
 		return nil
 	}
 	return s.backUp(ctx, false)
@@ -307,7 +315,8 @@ func (s *Scheduler) openSeries() (err error) {
 		s.series.switchToNewDirectory(s.RoomID)
 	}
 	if all := s.series.backups; len(all) > 0 && all[0].Name == saved.RunningBackupName { // the server stopped right after the commit
-		saved.LastBackupSeq, saved.LastBackupName = all[0].Seq, all[0].Name
+		saved.LastBackupSeq = all[0].Seq
+		saved.LastBackupName = all[0].Name
 	}
 	if len(s.series.backups) == 0 {
 		s.setLastBackupTime(time.Time{})
@@ -337,7 +346,8 @@ func (s *Scheduler) verifyNewestBackup(ctx context.Context) error {
 
 // recordNewestBackupVerified records that the newest backup has just been verified.
 func (s *Scheduler) recordNewestBackupVerified() error {
-	s.nextIntegrityCheckAt, s.series.state.ServerStartsSinceLastCheck = time.Now().Add(integrityCheckInterval), 0
+	s.nextIntegrityCheckAt = time.Now().Add(integrityCheckInterval)
+	s.series.state.ServerStartsSinceLastCheck = 0
 	return s.series.state.save(s.DataDir)
 }
 
@@ -348,7 +358,8 @@ func (s *Scheduler) backUp(ctx context.Context, full bool) error {
 	full = full || len(s.series.backups) == 0
 	now := s.now()
 	r, err := s.write(ctx, now, full)
-	if evictable := len(s.series.backups) - minBackupsKeptOnFullDisk; classifyProblem(err) == ProblemDiskFull && !s.hasEvictedBackups && evictable > 0 {
+	evictable := len(s.series.backups) - minBackupsKeptOnFullDisk
+	if classifyProblem(err) == ProblemDiskFull && !s.hasEvictedBackups && evictable > 0 {
 		s.hasEvictedBackups = true
 		oldest := s.series.backups[len(s.series.backups)-min(evictable, maxBackupsDeletedOnFullDisk):]
 		s.Log.Warn("the disk is full; deleting the oldest backups", "count", len(oldest))
@@ -360,7 +371,9 @@ func (s *Scheduler) backUp(ctx context.Context, full bool) error {
 		return err
 	}
 	s.setLastBackupTime(s.series.backups[0].Created)
-	s.backupDue, s.hasEvictedBackups, s.changesDueAt = false, false, time.Time{} // the next poll sees the changes made meanwhile
+	s.backupDue = false
+	s.hasEvictedBackups = false
+	s.changesDueAt = time.Time{} // the next poll sees the changes made meanwhile
 	if full {
 		s.series.state.VerifiedAt = now
 	}

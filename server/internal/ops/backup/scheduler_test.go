@@ -174,7 +174,8 @@ func TestScheduleSurvivesClockJumps(t *testing.T) {
 
 func TestScheduleSurvivesFrequentRestarts(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r, folder := newRoom(t), t.TempDir()
+		r := newRoom(t)
+		folder := t.TempDir()
 		runFor := func(d time.Duration) *testScheduler {
 			s := r.scheduler(folder)
 			defer s.run(t)()
@@ -194,7 +195,8 @@ func TestScheduleSurvivesFrequentRestarts(t *testing.T) {
 
 func TestServerThatNeverFinishesABackupWarns(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r, folder := newRoom(t), t.TempDir()
+		r := newRoom(t)
+		folder := t.TempDir()
 		for _, want := range []Problem{OK, OK, OK, ProblemLate} {
 			s := r.scheduler(folder)
 			stop := s.run(t)
@@ -330,12 +332,14 @@ func TestRoomsOnOneShareUseSeparateSeries(t *testing.T) {
 			data := filepath.Join(r.t.TempDir(), "copy")
 			noErr(r.t, os.CopyFS(data, os.DirFS(r.dataDir)))
 			c := openRoom(r.t, data)
-			c.key, c.seq = r.key, r.seq
+			c.key = r.key
+			c.seq = r.seq
 			return c
 		},
 	} {
 		t.Run(caseName, func(t *testing.T) {
-			a, share := newRoom(t), t.TempDir()
+			a := newRoom(t)
+			share := t.TempDir()
 			first := a.scheduler(share)
 			first.backUpOnce(t, true)
 			b := second(a, share)
@@ -371,11 +375,14 @@ func TestForgedManifestsAreIgnored(t *testing.T) {
 	r := newRoom(t)
 	s := r.scheduler(t.TempDir())
 	s.backUpOnce(t, true)
-	dir, genuine := s.series.dir(), must(s.series.readOwnManifest(s.series.state.LastBackupName))
+	dir := s.series.dir()
+	genuine := must(s.series.readOwnManifest(s.series.state.LastBackupName))
 	writeTestFile(t, filepath.Join(s.BackupDir, "phonghop-2099-01-01-0000.backup"), "")
 	writeTestFile(t, filepath.Join(dir, "999998-replayed.json"), string(must(genuine.sign(r.key.serverKey()))))
 	forged := *genuine
-	forged.Name, forged.Seq, forged.Created = "999999-forged", 999999, genuine.Created.AddDate(50, 0, 0)
+	forged.Name = "999999-forged"
+	forged.Seq = 999999
+	forged.Created = genuine.Created.AddDate(50, 0, 0)
 	writeTestFile(t, filepath.Join(dir, "999999-forged.json"), string(must(forged.sign(must(createKey(t.TempDir())).serverKey()))))
 	if last := must(LatestBackupTime(t.Context(), r.dataDir, s.BackupDir)); !last.Equal(genuine.Created) {
 		t.Errorf("Latest = %v, want %v", last, genuine.Created)

@@ -102,7 +102,8 @@ func (s *backupSeries) switchToNewDirectory(room string) {
 		SeriesDirName: "phonghop-" + room[:min(len(room), 8)] + "-" + randomName(8), Signer: s.key.signerPublicKeyHex(),
 		ServerStartsSinceLastCheck: s.state.ServerStartsSinceLastCheck,
 	}
-	s.backups, s.headerByFileName = nil, nil
+	s.backups = nil
+	s.headerByFileName = nil
 }
 
 func randomName(length int) string { return strings.ToLower(rand.Text()[:length]) }
@@ -180,7 +181,9 @@ func (s *backupSeries) write(ctx context.Context, now time.Time, full bool) (r R
 	s.fullCheck = full
 	j := &backupJob{dataDir: s.dataDir, key: s.key, dest: s, fullCheck: full}
 	m := &j.manifest
-	m.Series, m.Seq, m.Created = s.state.SeriesDirName, s.state.LastBackupSeq+1, now.UTC().Truncate(time.Second)
+	m.Series = s.state.SeriesDirName
+	m.Seq = s.state.LastBackupSeq + 1
+	m.Created = now.UTC().Truncate(time.Second)
 	m.Name = fmt.Sprintf("%06d-%sz-%s", m.Seq, m.Created.Format("2006-01-02-1504"), randomName(4))
 	s.state.RunningBackupName = m.Name
 	if err := s.state.save(s.dataDir); err != nil {
@@ -212,7 +215,10 @@ func (s *backupSeries) writeManifest(m *manifest) error {
 		return err
 	}
 	s.backups = slices.Insert(s.backups, 0, m.manifestHeader)
-	s.state.LastBackupSeq, s.state.LastBackupName, s.state.RunningBackupName, s.state.StoredDocuments = m.Seq, m.Name, "", nil
+	s.state.LastBackupSeq = m.Seq
+	s.state.LastBackupName = m.Name
+	s.state.RunningBackupName = ""
+	s.state.StoredDocuments = nil
 	return nil
 }
 
@@ -262,7 +268,8 @@ func (s *backupSeries) put(ctx context.Context, f *encryptedFile, write contentW
 	}
 	f.ModTimeNanos = info.ModTime().UnixNano()
 	s.state.StoredDocuments = append(s.state.StoredDocuments, f.encryptedFileInfo)
-	if s.unsavedBytes += f.Size; s.unsavedBytes < checkpointBytes {
+	s.unsavedBytes += f.Size
+	if s.unsavedBytes < checkpointBytes {
 		return nil
 	}
 	s.unsavedBytes = 0
@@ -295,7 +302,8 @@ const (
 // expiredBackups returns the backups that the retention rules no longer keep. The slice all must be ordered newest
 // first.
 func expiredBackups(all []manifestHeader, zone *time.Location) (drop []manifestHeader) {
-	hours, days := map[string]bool{}, map[string]bool{}
+	hours := map[string]bool{}
+	days := map[string]bool{}
 	newestOf := func(seen map[string]bool, period string, limit int) bool {
 		if seen[period] || len(seen) >= limit {
 			return false

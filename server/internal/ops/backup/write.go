@@ -108,7 +108,8 @@ func (j *backupJob) copyDatabases(ctx context.Context, temp string) (c sqlite.Co
 		}
 	}
 	j.report.SecretVoteWasOpen, err = ballots.CopyClosedVotes(ctx, j.dataDir, temp)
-	if j.report.BallotsDamaged = errors.Is(err, ballots.ErrDamaged); j.report.BallotsDamaged {
+	j.report.BallotsDamaged = errors.Is(err, ballots.ErrDamaged)
+	if j.report.BallotsDamaged {
 		err = os.Remove(filepath.Join(temp, ballots.FileName))
 	}
 	if err != nil {
@@ -176,7 +177,8 @@ func (j *backupJob) addDocument(ctx context.Context, hash string) (err error) {
 		j.manifest.Documents = append(j.manifest.Documents, f)
 	}
 	if errors.Is(err, errSourceDamaged) {
-		j.report.DamagedHashes, err = append(j.report.DamagedHashes, hash), nil
+		j.report.DamagedHashes = append(j.report.DamagedHashes, hash)
+		err = nil
 	}
 	return errors.Join(err, ctx.Err())
 }
@@ -282,7 +284,8 @@ func WriteFile(ctx context.Context, dataDir, file string) (r Report, err error) 
 	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
 	to := &zipDestination{}
 	j := &backupJob{dataDir: dataDir, key: key, dest: to, fullCheck: true}
-	j.manifest.Name, j.manifest.Created = backupNameInsideZip, time.Now().UTC().Truncate(time.Second)
+	j.manifest.Name = backupNameInsideZip
+	j.manifest.Created = time.Now().UTC().Truncate(time.Second)
 	part, err := writeTempFile(file, func(w io.Writer) error {
 		to.zip = zip.NewWriter(io.MultiWriter(blob.NewFreeSpaceCheckingWriter(filepath.Dir(file)), w))
 		if err := j.run(ctx, temp); err != nil {

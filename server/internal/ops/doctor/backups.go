@@ -52,10 +52,13 @@ func checkBackups(s backupState) Finding {
 // readBackupState gets the backup status from the running scheduler. If no scheduler is available, it verifies the
 // newest backup on disk.
 func (c Config) readBackupState(ctx context.Context) (s backupState) {
-	s.folder, s.usesPostgres = c.BackupDir, c.usesPostgres()
+	s.folder = c.BackupDir
+	s.usesPostgres = c.usesPostgres()
 	if s.usesPostgres && c.Live != nil && c.Live.LastPostgresBackup != nil {
 		last, err := c.Live.LastPostgresBackup(ctx)
-		if s.lastBackup, s.serverRunning = last, err == nil; backup.IsOverdue(last, c.Now()) {
+		s.lastBackup = last
+		s.serverRunning = err == nil
+		if backup.IsOverdue(last, c.Now()) {
 			s.problem = backup.ProblemLate
 		}
 	}

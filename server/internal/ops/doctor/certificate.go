@@ -89,7 +89,8 @@ func readChain(file string) ([]*x509.Certificate, error) {
 	var chain []*x509.Certificate
 	for {
 		var b *pem.Block
-		if b, data = pem.Decode(data); b == nil {
+		b, data = pem.Decode(data)
+		if b == nil {
 			return chain, nil
 		}
 		if b.Type != "CERTIFICATE" {

@@ -131,7 +131,8 @@ func (c Config) readDBState(ctx context.Context) (state dbState) {
 	if c.Live != nil {
 		ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 		defer cancel()
-		state.wasPinged, state.err = true, c.Live.PingDB(ctx)
+		state.wasPinged = true
+		state.err = c.Live.PingDB(ctx)
 	}
 	return state
 }

@@ -133,7 +133,8 @@ func (d *Doctor) run(ctx context.Context, done chan struct{}) {
 	defer cancel()
 	all := d.checks()
 	found := make(chan Finding, len(all))
-	results, pending := map[string]Finding{}, 0
+	results := map[string]Finding{}
+	pending := 0
 	for _, c := range all {
 		results[c.id] = Finding{CheckID: c.id, State: c.stateToReportOnTimeout, messageKey: messageKeyCheckStuck}
 		if !d.markCheckRunning(c.id) {
@@ -162,7 +163,8 @@ func (d *Doctor) run(ctx context.Context, done chan struct{}) {
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.lastResult, d.currentRunDone = out, nil
+	d.lastResult = out
+	d.currentRunDone = nil
 	close(done)
 }
 

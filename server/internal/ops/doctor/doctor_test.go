@@ -33,7 +33,8 @@ func newTestDoctor(runs *int, disk chan struct{}) *Doctor {
 // A hung check does not block callers, is reported as stuck, and is not restarted until it returns.
 func TestHungCheckTimesOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		runs, disk := 0, make(chan struct{})
+		runs := 0
+		disk := make(chan struct{})
 		d := newTestDoctor(&runs, disk)
 		for i, wait := range []time.Duration{runTimeout, 0} {
 			began := time.Now()
@@ -57,7 +58,8 @@ func TestHungCheckTimesOut(t *testing.T) {
 // Callers share one cached run, and a cancelled caller returns at once.
 func TestConcurrentCallersShareOneRun(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		runs, disk := 0, make(chan struct{})
+		runs := 0
+		disk := make(chan struct{})
 		d := newTestDoctor(&runs, disk)
 		cancelledCtx, cancel := context.WithCancel(t.Context())
 		cancel()

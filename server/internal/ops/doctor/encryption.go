@@ -92,16 +92,21 @@ func detectLUKS(root fs.FS, folder string) diskEncryption {
 // findMount returns the device number and the source of the mount that holds a folder; see proc_pid_mountinfo(5).
 func findMount(root fs.FS, folder string) (number, source string) {
 	table, _ := fs.ReadFile(root, "proc/self/mountinfo") // without it no mount is found
-	unescape, longest := strings.NewReplacer(`\040`, " ", `\011`, "\t", `\012`, "\n", `\134`, `\`), 0
+	unescape := strings.NewReplacer(`\040`, " ", `\011`, "\t", `\012`, "\n", `\134`, `\`)
+	longest := 0
 	for line := range strings.Lines(string(table)) {
 		before, after, _ := strings.Cut(line, " - ")
-		mount, system := strings.Fields(before), strings.Fields(after)
+		mount := strings.Fields(before)
+		system := strings.Fields(after)
 		if len(mount) < 5 || len(system) < 2 {
 			continue
 		}
 		// Of two mounts at the same place, the later one hides the earlier one.
-		if point := strings.TrimSuffix(unescape.Replace(mount[4]), "/") + "/"; strings.HasPrefix(folder+"/", point) && len(point) >= longest {
-			number, source, longest = mount[2], unescape.Replace(system[1]), len(point)
+		point := strings.TrimSuffix(unescape.Replace(mount[4]), "/") + "/"
+		if strings.HasPrefix(folder+"/", point) && len(point) >= longest {
+			number = mount[2]
+			source = unescape.Replace(system[1])
+			longest = len(point)
 		}
 	}
 	return number, source

@@ -61,7 +61,8 @@ func findingCases() []struct {
 	state string
 	key   string
 } {
-	yesterday, old := today.Add(-20*time.Hour), today.Add(-50*time.Hour)
+	yesterday := today.Add(-20 * time.Hour)
+	old := today.Add(-50 * time.Hour)
 	isDHCP := func(netip.Addr) bool { return true }
 	discovers := func(heard bool) func(string) bool {
 		return func(room string) bool { return heard && room == roomProbe.server.Room }
@@ -212,7 +213,8 @@ func TestEveryFindingIsTranslated(t *testing.T) {
 		}
 		usedKeys[f.CheckID+"."+f.messageKey] = true
 		for _, lang := range []Language{Vietnamese, English} {
-			summary, advice := lang.translate(f, ""), lang.translate(f, ".do")
+			summary := lang.translate(f, "")
+			advice := lang.translate(f, ".do")
 			if summary == "" || advice == "" && f.State != stateGood && f.messageKey != "none" || strings.Contains(summary+advice, "{") {
 				t.Errorf("%s, %s in %s: %q, %q", f.CheckID, f.messageKey, lang.name, summary, advice)
 			}
@@ -223,7 +225,8 @@ func TestEveryFindingIsTranslated(t *testing.T) {
 			t.Errorf("no English message for %s", key)
 		}
 		parts := strings.SplitN(key, ".", 3)
-		if findingKey := strings.Join(parts[:min(2, len(parts))], "."); !usedKeys[findingKey] && parts[0] != "state" && parts[0] != messageKeyCheckStuck && parts[0] != "check" && parts[0] != "never" {
+		findingKey := strings.Join(parts[:min(2, len(parts))], ".")
+		if !usedKeys[findingKey] && parts[0] != "state" && parts[0] != messageKeyCheckStuck && parts[0] != "check" && parts[0] != "never" {
 			t.Errorf("no finding uses the message %s", key)
 		}
 	}
@@ -267,7 +270,8 @@ func TestCertificateAdviceDependsOnSource(t *testing.T) {
 		}
 	}
 	c.Live.InstitutionCert = func() (*x509.Certificate, bool) { return nil, true }
-	if f := c.checkCertificate(portProbeResult{server: roomProbe.server, certChain: institutionCert(today, today.AddDate(1, 0, 0))}); f.messageKey != "institution" {
+	f := c.checkCertificate(portProbeResult{server: roomProbe.server, certChain: institutionCert(today, today.AddDate(1, 0, 0))})
+	if f.messageKey != "institution" {
 		t.Errorf("finding when the uploaded certificate is not served = %s", f.messageKey)
 	}
 	c.Live = nil
@@ -281,7 +285,8 @@ func TestCertificateAdviceDependsOnSource(t *testing.T) {
 func TestTimedOutChecksHaveNames(t *testing.T) {
 	for _, c := range (Config{DataDir: t.TempDir()}).checks() {
 		for _, lang := range []Language{Vietnamese, English} {
-			if summary := lang.translate(Finding{CheckID: c.id, State: c.stateToReportOnTimeout, messageKey: messageKeyCheckStuck}, ""); strings.Contains(summary, "{") || strings.Contains(summary, "“"+c.id+"”") || strings.Contains(summary, "“”") {
+			summary := lang.translate(Finding{CheckID: c.id, State: c.stateToReportOnTimeout, messageKey: messageKeyCheckStuck}, "")
+			if strings.Contains(summary, "{") || strings.Contains(summary, "“"+c.id+"”") || strings.Contains(summary, "“”") {
 				t.Error(summary)
 			}
 		}

@@ -54,13 +54,15 @@ func probePort(ctx context.Context, listen string) portProbeResult {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	status, body, chain := httpGet(ctx, "https://"+addr+"/healthz")
-	if probe.certChain = chain; status == http.StatusOK && json.Unmarshal(body, &probe.server) == nil && probe.isRoomServer() {
+	probe.certChain = chain
+	if status == http.StatusOK && json.Unmarshal(body, &probe.server) == nil && probe.isRoomServer() {
 		return probe
 	}
 	probe.server = protocol.Health{}
 	if chain == nil { // before setup, the server answers plain HTTP with an empty body
 		status, body, _ = httpGet(ctx, "http://"+addr+"/")
-		if probe.awaitingSetup = status == http.StatusOK && len(body) == 0; probe.awaitingSetup {
+		probe.awaitingSetup = status == http.StatusOK && len(body) == 0
+		if probe.awaitingSetup {
 			return probe
 		}
 	}
@@ -72,7 +74,8 @@ func probePort(ctx context.Context, listen string) portProbeResult {
 	if err == nil {
 		_ = l.Close()
 	}
-	probe.isFree, probe.bindDenied = err == nil, errors.Is(err, os.ErrPermission)
+	probe.isFree = err == nil
+	probe.bindDenied = errors.Is(err, os.ErrPermission)
 	return probe
 }
 

@@ -37,7 +37,8 @@ func Diagnose(ctx context.Context, c Config, lang Language) (protocol.HealthRepo
 	out.Checks = nil
 	for _, one := range all {
 		check, ranLocally := local[one.id]
-		if reported, ok := remote[one.id]; ok && (!ranLocally || check.State == protocol.HealthCheckUnknown && reported.State != protocol.HealthCheckUnknown) {
+		reported, ok := remote[one.id]
+		if ok && (!ranLocally || check.State == protocol.HealthCheckUnknown && reported.State != protocol.HealthCheckUnknown) {
 			check = reported
 		}
 		if check.ID != "" { // a check may have nothing to report

@@ -70,7 +70,8 @@ func (h *Handler) Handle(ctx context.Context, r slog.Record) error {
 // WithAttrs implements slog.Handler.
 func (h *Handler) WithAttrs(attrs []slog.Attr) slog.Handler {
 	out := *h
-	out.next, out.attrs = h.next.WithAttrs(attrs), slices.Clone(h.attrs)
+	out.next = h.next.WithAttrs(attrs)
+	out.attrs = slices.Clone(h.attrs)
 	for _, a := range attrs {
 		out.attrs = append(out.attrs, h.formatAttr(a))
 	}
@@ -80,7 +81,8 @@ func (h *Handler) WithAttrs(attrs []slog.Attr) slog.Handler {
 // WithGroup implements slog.Handler.
 func (h *Handler) WithGroup(name string) slog.Handler {
 	out := *h
-	out.next, out.group = h.next.WithGroup(name), h.group+name+"."
+	out.next = h.next.WithGroup(name)
+	out.group = h.group + name + "."
 	return &out
 }
 

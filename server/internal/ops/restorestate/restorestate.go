@@ -147,7 +147,8 @@ func (s *State) SetLastSerial(ctx context.Context, issuer org.UnitID, kind offic
 	return s.update(ctx, func(r *record) bool {
 		serials := map[string]int{}
 		maps.Copy(serials, r.LastSerials)
-		r.LastSerials, serials[seriesKey(issuer, kind, year)] = serials, serial
+		r.LastSerials = serials
+		serials[seriesKey(issuer, kind, year)] = serial
 		return !r.precedes(year)
 	})
 }

@@ -215,7 +215,8 @@ func (c *Cache) downloadOrWaitForRunningDownload(hash string) (joined bool, err 
 		<-f.done
 		return true, f.err
 	}
-	if f.err = c.download(hash); f.err != nil {
+	f.err = c.download(hash)
+	if f.err != nil {
 		f.err = fmt.Errorf("fetch a document from the store: %w", f.err)
 	}
 	c.mu.Lock()
@@ -263,7 +264,8 @@ func (c *Cache) Delete(hash string) error {
 func (c *Cache) evict(now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	total, oldest := int64(0), make([]string, 0, len(c.entries))
+	total := int64(0)
+	oldest := make([]string, 0, len(c.entries))
 	for hash, e := range c.entries {
 		total += e.sizeBytes
 		oldest = append(oldest, hash)

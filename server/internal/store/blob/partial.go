@@ -51,7 +51,8 @@ var errSuperseded = errors.New("upload was resumed by another request")
 
 // partialUploadPath returns a path whose file name is the sender's hash, a hyphen and the key's hash.
 func (s *Store) partialUploadPath(key string) string {
-	senderSum, keySum := sha256.Sum256([]byte(path.Dir(key))), sha256.Sum256([]byte(key))
+	senderSum := sha256.Sum256([]byte(path.Dir(key)))
+	keySum := sha256.Sum256([]byte(key))
 	return filepath.Join(s.partialUploadDir, fmt.Sprintf("%x-%x.part", senderSum[:8], keySum[:16]))
 }
 

@@ -49,7 +49,8 @@ func TestUploadResumesAfterInterruptions(t *testing.T) {
 			rt.Fatal(err)
 		}
 		content := bytes.Repeat([]byte("phòng họp "), rapid.IntRange(1, 500).Draw(rt, "length"))
-		s, ctx := openAt(t, dir), context.Background()
+		s := openAt(t, dir)
+		ctx := context.Background()
 		sizeKnown := rapid.Bool().Draw(rt, "length known")
 		size := int64(-1)
 		if sizeKnown {
@@ -81,7 +82,8 @@ func TestUploadResumesAfterInterruptions(t *testing.T) {
 }
 
 func TestResumeUploadRejectsWrongOffsetOrSize(t *testing.T) {
-	s, ctx := openAt(t, t.TempDir()), context.Background()
+	s := openAt(t, t.TempDir())
+	ctx := context.Background()
 	_, _ = s.ResumeUpload(ctx, "a", 0, 10, readerFailingAfter([]byte("01234")), 100, nil)
 	for name, c := range map[string]struct {
 		from, size int64
@@ -116,7 +118,8 @@ func TestResumeUploadRejectsWrongOffsetOrSize(t *testing.T) {
 }
 
 func TestNewAttemptCancelsStalledUpload(t *testing.T) {
-	s, ctx := openAt(t, t.TempDir()), context.Background()
+	s := openAt(t, t.TempDir())
+	ctx := context.Background()
 	r, w := io.Pipe()
 	first := make(chan error)
 	go func() {
@@ -140,7 +143,8 @@ func TestNewAttemptCancelsStalledUpload(t *testing.T) {
 
 func TestStalePartialUploadsAreRemoved(t *testing.T) {
 	dir := t.TempDir()
-	s, ctx := openAt(t, dir), context.Background()
+	s := openAt(t, dir)
+	ctx := context.Background()
 	for i := range maxPartialUploads + 10 {
 		_, _ = s.ResumeUpload(ctx, fmt.Sprint(i), 0, 10, readerFailingAfter([]byte("012")), 100, nil)
 	}
@@ -174,7 +178,8 @@ func TestSenderCannotDisplaceThePartialUploadsOfOthers(t *testing.T) {
 
 func TestRejectedUploadLeavesNoPartialFile(t *testing.T) {
 	dir := t.TempDir()
-	s, ctx := openAt(t, dir), context.Background()
+	s := openAt(t, dir)
+	ctx := context.Background()
 	if _, err := s.ResumeUpload(ctx, "large", 0, -1, bytes.NewReader(make([]byte, 101)), 100, nil); !errors.Is(err, ErrTooLarge) {
 		t.Errorf("too large: %v", err)
 	}
@@ -189,7 +194,8 @@ func TestRejectedUploadLeavesNoPartialFile(t *testing.T) {
 }
 
 func TestActiveUploadIsNotRemovedAsStale(t *testing.T) {
-	s, ctx := openAt(t, t.TempDir()), context.Background()
+	s := openAt(t, t.TempDir())
+	ctx := context.Background()
 	r, w := io.Pipe()
 	done := make(chan error)
 	go func() {

@@ -43,7 +43,8 @@ type freeSpaceCheckingWriter struct {
 
 // Write implements io.Writer.
 func (t *freeSpaceCheckingWriter) Write(p []byte) (int, error) {
-	if t.bytesUntilCheck -= len(p); t.bytesUntilCheck <= 0 {
+	t.bytesUntilCheck -= len(p)
+	if t.bytesUntilCheck <= 0 {
 		t.bytesUntilCheck = bytesBetweenSpaceChecks
 		if !t.hasFreeSpace() {
 			return 0, fmt.Errorf("%w: the remaining space is reserved for meetings", ErrNoSpace)

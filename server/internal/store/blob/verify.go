@@ -86,6 +86,8 @@ func (s *Store) verify(hash string) error {
 	if hex.EncodeToString(sum.Sum(nil)) != hash {
 		return ErrDamaged
 	}
-	last.verifiedAt, last.modTime, last.sizeBytes = time.Now(), info.ModTime(), info.Size()
+	last.verifiedAt = time.Now()
+	last.modTime = info.ModTime()
+	last.sizeBytes = info.Size()
 	return nil
 }

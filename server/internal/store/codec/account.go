@@ -25,6 +25,7 @@ func (s *SessionRow) ScanDestinations() []any {
 // Record converts the row to an account.StoredSession.
 func (s *SessionRow) Record() account.StoredSession {
 	copy(s.record.TokenHash[:], s.token)
-	s.record.StartedAt, s.record.ExpiresAt = time.UnixMilli(s.started).UTC(), time.UnixMilli(s.expires).UTC()
+	s.record.StartedAt = time.UnixMilli(s.started).UTC()
+	s.record.ExpiresAt = time.UnixMilli(s.expires).UTC()
 	return s.record
 }

@@ -96,7 +96,10 @@ func (row *AuditRow) ComputeHash(previous ChainHash, c *ChainHasher) ChainHash {
 // NewAuditRow converts a record to a row, leaving ID, Hash and Search unset.
 func NewAuditRow(r protocol.AuditRecord) (AuditRow, error) {
 	row := AuditRow{At: r.At.UnixMilli(), Person: r.Person, Refused: r.What == protocol.SignInRefused, Category: string(r.Category), ReportID: r.ReportID}
-	r.ID, r.At, r.Person, r.Hash = 0, time.Time{}, "", ""
+	r.ID = 0
+	r.At = time.Time{}
+	r.Person = ""
+	r.Hash = ""
 	var err error
 	row.Body, err = json.Marshal(r)
 	return row, err
@@ -105,6 +108,9 @@ func NewAuditRow(r protocol.AuditRecord) (AuditRow, error) {
 // Record decodes the row.
 func (row *AuditRow) Record() (r protocol.AuditRecord, err error) {
 	err = json.Unmarshal(row.Body, &r)
-	r.ID, r.At, r.Person, r.Hash = row.ID, time.UnixMilli(row.At).UTC(), row.Person, hex.EncodeToString(row.Hash)
+	r.ID = row.ID
+	r.At = time.UnixMilli(row.At).UTC()
+	r.Person = row.Person
+	r.Hash = hex.EncodeToString(row.Hash)
 	return r, err
 }

@@ -33,6 +33,7 @@ func DecodeReceipt(stored string, r *engine.Receipt) error {
 	}
 	var refused refusal
 	err := json.Unmarshal([]byte(stored), &refused)
-	r.Code, r.RefusalSubject = refused.Code, refused.What
+	r.Code = refused.Code
+	r.RefusalSubject = refused.What
 	return err
 }

@@ -105,11 +105,14 @@ func DecodePageText(packed []byte) (text document.Text, err error) {
 		return document.Text{}, errCorruptText
 	}
 	r := textDecoder{unread: raw[2:]}
-	text.Truncated, text.Scan = raw[1]&flagTruncated != 0, document.ScanState(raw[1]>>scanStateShift)
+	text.Truncated = raw[1]&flagTruncated != 0
+	text.Scan = document.ScanState(raw[1] >> scanStateShift)
 	for range r.readCount() {
 		line := document.Line{Words: r.readWords()}
 		flags := r.readFlags()
-		line.Bold, line.Italic, line.LegacyEncoded = flags&flagBold != 0, flags&flagItalic != 0, flags&flagLegacyEncoded != 0
+		line.Bold = flags&flagBold != 0
+		line.Italic = flags&flagItalic != 0
+		line.LegacyEncoded = flags&flagLegacyEncoded != 0
 		text.Lines = append(text.Lines, line)
 	}
 	text.Links = r.readLinks()
@@ -132,7 +135,8 @@ type textDecoder struct {
 func (r *textDecoder) readCount() int {
 	n, size := binary.Uvarint(r.unread)
 	if size <= 0 || n > uint64(len(r.unread)-size) {
-		r.unread, r.failed = nil, true
+		r.unread = nil
+		r.failed = true
 		return 0
 	}
 	r.unread = r.unread[size:]
@@ -171,7 +175,8 @@ func (r *textDecoder) readLinks() (out []document.Link) {
 // readBytes consumes the next n bytes.
 func (r *textDecoder) readBytes(n int) []byte {
 	if r.failed || len(r.unread) < n {
-		r.unread, r.failed = nil, true
+		r.unread = nil
+		r.failed = true
 		return nil
 	}
 	out := r.unread[:n]
@@ -191,7 +196,8 @@ func (r *textDecoder) readFlags() byte {
 func (r *textDecoder) readPageNumber() int {
 	n, size := binary.Uvarint(r.unread)
 	if size <= 0 || n > math.MaxInt32 {
-		r.unread, r.failed = nil, true
+		r.unread = nil
+		r.failed = true
 		return 0
 	}
 	r.unread = r.unread[size:]

@@ -57,7 +57,8 @@ var (
 )
 
 func (s RecordSelector) where(condition string, args ...any) RecordSelector {
-	s.sql, s.args = s.sql+" AND "+condition, args
+	s.sql = s.sql + " AND " + condition
+	s.args = args
 	return s
 }
 
@@ -94,7 +95,8 @@ func ReadDigests(query Query, scopes []RecordSelector) (RecordDigests, error) {
 	out := RecordDigests{}
 	for _, s := range scopes {
 		var key string
-		values, dest := make([]any, s.contentColumnCount), []any{&key}
+		values := make([]any, s.contentColumnCount)
+		dest := []any{&key}
 		for i := range values {
 			dest = append(dest, &values[i])
 		}

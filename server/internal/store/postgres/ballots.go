@@ -278,7 +278,8 @@ func (w *ballotBatchWriter) add(ctx context.Context, ballot ballotbox.Ballot) (r
 	if b.Sealed {
 		return ballotbox.ErrVoteEnded, nil
 	}
-	b.ballots, b.changed = b.layout.Insert(b.ballots, record, b.ballotCapacity), true
+	b.ballots = b.layout.Insert(b.ballots, record, b.ballotCapacity)
+	b.changed = true
 	return nil, nil
 }
 
@@ -318,7 +319,8 @@ func (s *BallotStore) Seal(ctx context.Context, vote string) (out []ballotbox.Ba
 		if len(b.PollJSON) > 0 {
 			b.ballots = b.ballots[:b.layout.Len(b.ballots)*int(b.layout)]
 		}
-		if _, err = tx.Exec(ctx, `UPDATE ballot_box SET key_name = '', private_key = '', ballots = $2 WHERE vote = $1`, vote, sqlcommon.EmptyIfNil(b.ballots)); err != nil {
+		_, err = tx.Exec(ctx, `UPDATE ballot_box SET key_name = '', private_key = '', ballots = $2 WHERE vote = $1`, vote, sqlcommon.EmptyIfNil(b.ballots))
+		if err != nil {
 			return err
 		}
 		_, err = tx.Exec(ctx, `DELETE FROM ballot_claim WHERE vote = $1`, vote)
@@ -379,7 +381,8 @@ func (s *BallotStore) ImportClosed(ctx context.Context, b ballotbox.Box, batch [
 	for _, ballot := range batch {
 		marks = max(marks, len(ballot.Marks))
 	}
-	layout, list := codec.BallotBlockLayoutFor(marks), []byte{}
+	layout := codec.BallotBlockLayoutFor(marks)
+	list := []byte{}
 	for _, ballot := range batch {
 		record, err := layout.Pack(ballot)
 		if err != nil {

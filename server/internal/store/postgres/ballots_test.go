@@ -70,7 +70,9 @@ func TestBallots(t *testing.T) {
 // vote's encryption key.
 func TestBallotsSurviveNodeFailure(t *testing.T) {
 	server := pgtest.Start(t)
-	url, firstDir, secondDir := server.Database(t), t.TempDir(), t.TempDir()
+	url := server.Database(t)
+	firstDir := t.TempDir()
+	secondDir := t.TempDir()
 	keys, stop := startKeyring(t, url, firstDir)
 	secondKeys, stopSecond := startKeyring(t, url, secondDir)
 	first := openInCluster(t, url, "a").BallotStore(keys)

@@ -44,7 +44,8 @@ func cachedBlobs(t *testing.T, db *postgres.DB, dir string) *blob.Cache {
 // Each reopening empties the cache, so the contents come from the database.
 func TestBlobs(t *testing.T) {
 	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.BlobStore {
-		open, dir := newDatabaseReopenFunc(t), t.TempDir()
+		open := newDatabaseReopenFunc(t)
+		dir := t.TempDir()
 		return func() document.BlobStore {
 			cached, err := filepath.Glob(filepath.Join(dir, "??"))
 			for _, path := range cached {
@@ -88,7 +89,8 @@ func wantContent(t *testing.T, c *blob.Cache, hash string, want []byte) {
 // unreachable, no upload is acknowledged, even if the file is already cached.
 func TestUploadSurvivesFailover(t *testing.T) {
 	p := startPrimaryAndStandby(t)
-	db, data := openAt(t, p.multiHostURL), randomBytes(3<<20+1)
+	db := openAt(t, p.multiHostURL)
+	data := randomBytes(3<<20 + 1)
 	cache := cachedBlobs(t, db, t.TempDir())
 	hash := upload(t, cache, data)
 	p.standby.StopReplication(t)
@@ -106,7 +108,8 @@ func TestUploadSurvivesFailover(t *testing.T) {
 // An unreachable database is not reported as a missing or damaged document.
 func TestBlobsDuringDatabaseOutage(t *testing.T) {
 	server := pgtest.Start(t)
-	db, data := openAt(t, server.Database(t)), randomBytes(1000)
+	db := openAt(t, server.Database(t))
+	data := randomBytes(1000)
 	db.SetOutageTimeout(0)
 	cache := cachedBlobs(t, db, t.TempDir())
 	hash := upload(t, cache, data)
@@ -120,7 +123,8 @@ func TestBlobsDuringDatabaseOutage(t *testing.T) {
 
 func TestDumpContainsDocuments(t *testing.T) {
 	server := pgtest.Start(t)
-	address, data := server.Database(t), randomBytes(600<<10)
+	address := server.Database(t)
+	data := randomBytes(600 << 10)
 	hash := upload(t, cachedBlobs(t, openAt(t, address), t.TempDir()), data)
 	wantContent(t, cachedBlobs(t, openAt(t, server.DumpAndRestore(t, address)), t.TempDir()), hash, data)
 }
@@ -128,7 +132,8 @@ func TestDumpContainsDocuments(t *testing.T) {
 func TestDamagedChunksAreDetectedAndRepaired(t *testing.T) {
 	server := pgtest.Start(t)
 	address := server.Database(t)
-	db, data := openAt(t, address), randomBytes(600<<10)
+	db := openAt(t, address)
+	data := randomBytes(600 << 10)
 	hash := upload(t, cachedBlobs(t, db, t.TempDir()), data)
 	for _, damage := range []string{
 		`UPDATE blob_chunk SET data = set_byte(data, 0, get_byte(data, 0) # 1) WHERE start > 0`,
@@ -165,7 +170,8 @@ func startStalledUpload(t *testing.T, url string, remote *postgres.Blobs) (hash 
 	if err != nil {
 		t.Fatal(err)
 	}
-	hash, before := strings.Repeat("a", 64), countChunks(t, url)
+	hash = strings.Repeat("a", 64)
+	before := countChunks(t, url)
 	done := runAsync(func() error { return remote.Put(t.Context(), r, blob.HashAndSize{Hash: hash, SizeBytes: 1 << 20}) })
 	if _, err := w.Write(make([]byte, 300<<10)); err != nil {
 		t.Fatal(err)

@@ -61,7 +61,8 @@ func parseConfig(url string) (*pgxpool.Config, error) {
 	if _, named := c.RuntimeParams["application_name"]; !named {
 		c.RuntimeParams["application_name"] = "phonghop"
 	}
-	c.DialFunc, c.OnNotice = dialer.DialContext, closeConnIfCommitNotReplicated
+	c.DialFunc = dialer.DialContext
+	c.OnNotice = closeConnIfCommitNotReplicated
 	c.AfterConnect = func(ctx context.Context, conn *pgconn.PgConn) error {
 		ctx, cancel := context.WithTimeout(ctx, connectTimeout)
 		defer cancel()

@@ -106,7 +106,8 @@ const lockRoomRegistryRowSQL = `SELECT true FROM ` + registrySchema + `.room WHE
 func (w *writer) blockWritesOfPreviousOwner(ctx context.Context, conn *pgx.Conn) error {
 	return pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
 		var claimValid, hasTables bool
-		claim, lock := w.db.room.Claim, w.db.room.lockID()
+		claim := w.db.room.Claim
+		lock := w.db.room.lockID()
 		err := tx.QueryRow(ctx, lockRoomRegistryRowSQL, claim.Name, claim.OwnerID, claim.OwnershipTerm).Scan(&claimValid)
 		if errors.Is(err, pgx.ErrNoRows) {
 			return errRoomTaken

@@ -84,7 +84,8 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 	}
 	if r.Schema != "" {
 		configureClusterNode(config, r.Schema)
-		config.MaxConns, config.MaxConnIdleTime = maxClusterReaders, time.Minute
+		config.MaxConns = maxClusterReaders
+		config.MaxConnIdleTime = time.Minute
 	}
 	db := &DB{room: r, fencingToken: rand.Text(), outageTimeout: outageTimeout, ownershipCheckInterval: ownershipCheckInterval, jobs: make(chan *writeJob), quit: make(chan struct{}), writerDone: make(chan struct{}), writerErr: make(chan error, 1)}
 	db.Stores = sqlcommon.NewStores(backend{db})
@@ -96,7 +97,8 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the database: %w", db.mapError(err))
 	}
-	config.BeforeConnect, config.AfterConnect = db.waitUntilReachable, setReadOnly
+	config.BeforeConnect = db.waitUntilReachable
+	config.AfterConnect = setReadOnly
 	db.reader = &reader{db: db, state: replicationState{lastReplicatedWrite: w.lastWriteNumber, changed: make(chan struct{})}}
 	if db.reader.pool, err = pgxpool.NewWithConfig(ctx, config); err != nil {
 		return nil, errors.Join(fmt.Errorf("open the database: %w", err), w.close())
@@ -124,7 +126,8 @@ func (db *DB) initSettings(ctx context.Context, instance string) error {
 		if err := sqlcommon.InitSettings(c); err != nil {
 			return err
 		}
-		if _, err := c.Exec(`INSERT INTO setting (name, value) VALUES ($1, $2) ON CONFLICT (name) DO NOTHING`, settingInstanceFingerprint, instance); err != nil {
+		_, err := c.Exec(`INSERT INTO setting (name, value) VALUES ($1, $2) ON CONFLICT (name) DO NOTHING`, settingInstanceFingerprint, instance)
+		if err != nil {
 			return err
 		}
 		return c.tx.QueryRow(c.ctx, `SELECT value FROM setting WHERE name = $1`, settingInstanceFingerprint).Scan(&previous)

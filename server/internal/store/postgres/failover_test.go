@@ -104,7 +104,8 @@ func TestLocalCommitIsNotAcknowledged(t *testing.T) {
 			p.standby.StopReplication(t)
 			done := runAsync(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 2)) })
 			endWait(t, p)
-			if _, found, _ := l.Receipt(shortTimeoutContext(t), "meeting/m", singleEntryBatch("meeting/m", 2).Receipts[0].CommandKey); found {
+			_, found, _ := l.Receipt(shortTimeoutContext(t), "meeting/m", singleEntryBatch("meeting/m", 2).Receipts[0].CommandKey)
+			if found {
 				t.Error("a repeated command would be answered from the local commit")
 			}
 			if saved, _ := l.Load(shortTimeoutContext(t), "meeting/m", 1); len(saved.Entries) > 1 {
@@ -195,14 +196,19 @@ func TestSharedDirectoryWritesWaitForStandby(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer registry.Close()
-	ctx, directory := t.Context(), registry.SharedDirectory("a")
+	ctx := t.Context()
+	directory := registry.SharedDirectory("a")
 	added := cluster.Room{Name: "b", Port: 2}
-	accounts, token := directory.Accounts(), account.TokenHash{1}
+	accounts := directory.Accounts()
+	token := account.TokenHash{1}
 	if _, err := accounts.SetSecret(ctx, "p1", "old"); err != nil {
 		t.Fatal(err)
 	}
 	session := account.StoredSession{TokenHash: token}
-	session.ID, session.Person, session.StartedAt, session.ExpiresAt = "s", "p1", time.Now(), time.Now().Add(time.Hour)
+	session.ID = "s"
+	session.Person = "p1"
+	session.StartedAt = time.Now()
+	session.ExpiresAt = time.Now().Add(time.Hour)
 	if _, err := accounts.AddSession(ctx, session, "old", 5, session.StartedAt); err != nil {
 		t.Fatal(err)
 	}
@@ -317,7 +323,8 @@ func TestUnresponsiveFirstHostDoesNotDelayConnection(t *testing.T) {
 	countEntries(t, l, "meeting/m")
 	t.Logf("opened, written and read in %v", time.Since(began))
 	for len(attempts) > 0 {
-		c, startup := <-attempts, make([]byte, 1024)
+		c := <-attempts
+		startup := make([]byte, 1024)
 		n, _ := c.Read(startup)
 		if !bytes.Contains(startup[:n], []byte("phonghop probe")) {
 			t.Errorf("a working connection waited for the silent host: %q", startup[:n])

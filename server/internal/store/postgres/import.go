@@ -71,7 +71,8 @@ func lastColumnToBool(row []any) []any {
 
 func convertTaskRow(row []any) []any {
 	people, _ := row[8].(string)
-	row[7], row[8] = row[7] != int64(0), strings.Fields(people)
+	row[7] = row[7] != int64(0)
+	row[8] = strings.Fields(people)
 	return row
 }
 
@@ -130,7 +131,8 @@ func (db *DB) Import(ctx context.Context, from ImportSource) error {
 			if !table.hasSequence {
 				continue
 			}
-			if _, err := tx.Exec(ctx, `SELECT setval(pg_get_serial_sequence($1, 'id'), (SELECT coalesce(max(id), 0) + 1 FROM `+table.source+`), false)`, table.source); err != nil {
+			_, err := tx.Exec(ctx, `SELECT setval(pg_get_serial_sequence($1, 'id'), (SELECT coalesce(max(id), 0) + 1 FROM `+table.source+`), false)`, table.source)
+			if err != nil {
 				return err
 			}
 		}
@@ -204,7 +206,8 @@ func (db *DB) importTable(ctx context.Context, from ImportSource, table tableImp
 			_, err := tx.CopyFrom(ctx, pgx.Identifier{table.targetTable()}, table.targetColumns(), pgx.CopyFromRows(rows))
 			return err
 		})
-		rows, size = nil, 0
+		rows = nil
+		size = 0
 		return err
 	}
 	err := from.ExportRows(ctx, table.source, table.columns, func(row []any) error {
@@ -223,7 +226,8 @@ func (db *DB) importTable(ctx context.Context, from ImportSource, table tableImp
 				size += len(v)
 			}
 		}
-		if rows = append(rows, row); len(rows) >= importBatchRows || size >= importBatchBytes {
+		rows = append(rows, row)
+		if len(rows) >= importBatchRows || size >= importBatchBytes {
 			return write()
 		}
 		return nil

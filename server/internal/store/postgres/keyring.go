@@ -98,7 +98,8 @@ func (e *KeyExchange) KeysInUse(ctx context.Context, room string, held []string)
 	rows, _ := e.conn.Query(ctx, `SELECT key_name FROM `+pgx.Identifier{room, "ballot_box"}.Sanitize()+` WHERE key_name <> ''`) // a query error is reported through rows
 	found, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if c := sqlState(err); c == sqlStateUndefinedTable || c == sqlStateUndefinedSchema { // the room was deleted
-		found, err = nil, nil
+		found = nil
+		err = nil
 	}
 	if err == nil && slices.ContainsFunc(held, func(key string) bool { return !slices.Contains(found, key) }) {
 		_, err = e.conn.Exec(ctx, waitForReplicationSQL)

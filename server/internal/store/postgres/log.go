@@ -210,7 +210,8 @@ func readLoadResults(results pgx.BatchResults) (saved engine.LoadResult, err err
 	}
 	if err == nil {
 		var tail *int64
-		if err = results.QueryRow().Scan(&tail); tail != nil {
+		err = results.QueryRow().Scan(&tail)
+		if tail != nil {
 			saved.LastEntryAt = time.UnixMilli(*tail).UTC()
 		}
 	}

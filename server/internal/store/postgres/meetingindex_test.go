@@ -12,7 +12,8 @@ import (
 // listed after it ends.
 func TestCrossRoomMeetingIndex(t *testing.T) {
 	tc := newTestCluster(t, "a", "b")
-	a, b := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b")
+	a := tc.registry.SharedDirectory("a")
+	b := tc.registry.SharedDirectory("b")
 	dbA, dbB := tc.openRoom("a"), tc.openRoom("b")
 	tc.must(tc.appendRosterEvent(dbA, "a", roster.PersonSet{Person: personLam}))
 	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: personDung}))

@@ -103,7 +103,8 @@ func TestRestoreStartsNewEpoch(t *testing.T) {
 	if newEpoch == epoch || err != nil {
 		t.Errorf("Epoch after a restore = %s, %v, want a new epoch", newEpoch, err)
 	}
-	if before, err := db.Log().PreviousEpoch(t.Context(), "", "meeting/m"); before != (protocol.Position{Stream: "meeting/m", Epoch: epoch, Seq: 3}) || err != nil {
+	before, err := db.Log().PreviousEpoch(t.Context(), "", "meeting/m")
+	if before != (protocol.Position{Stream: "meeting/m", Epoch: epoch, Seq: 3}) || err != nil {
 		t.Errorf("PreviousEpoch = %+v, %v", before, err)
 	}
 	if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 4)); err != nil {
@@ -208,7 +209,8 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if b := found.Events.FirstBreak; wantIndex == 0 && (b != nil || found.Events.EntryCount != 6) || wantIndex != 0 && (b == nil || b.Index != wantIndex) {
+		b := found.Events.FirstBreak
+		if wantIndex == 0 && (b != nil || found.Events.EntryCount != 6) || wantIndex != 0 && (b == nil || b.Index != wantIndex) {
 			t.Errorf("%s: %+v, want line %d", statement, found.Events, wantIndex)
 		}
 	}

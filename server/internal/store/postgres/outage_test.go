@@ -65,9 +65,12 @@ func TestAcknowledgedWritesSurviveDatabaseKill(t *testing.T) {
 				if err := l.Append(t.Context(), singleEntryBatch(owner, written[i]+1)); err == nil {
 					written[i]++
 					acknowledged <- struct{}{}
-				} else if refused.Add(1); !errors.Is(err, postgres.ErrUnavailable) {
-					t.Errorf("%s: %v", owner, err)
-					return
+				} else {
+					refused.Add(1)
+					if !errors.Is(err, postgres.ErrUnavailable) {
+						t.Errorf("%s: %v", owner, err)
+						return
+					}
 				}
 			}
 		})

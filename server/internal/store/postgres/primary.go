@@ -81,7 +81,11 @@ func primaryTrackerFor(url string, c *pgconn.Config) *primaryTracker {
 			continue
 		}
 		host = c.Copy()
-		host.Host, host.Port, host.TLSConfig, host.Fallbacks, host.ValidateConnect = f.Host, f.Port, f.TLSConfig, nil, nil
+		host.Host = f.Host
+		host.Port = f.Port
+		host.TLSConfig = f.TLSConfig
+		host.Fallbacks = nil
+		host.ValidateConnect = nil
 		host.RuntimeParams["application_name"] = "phonghop probe"
 		t.hosts = append(t.hosts, host)
 	}
@@ -164,7 +168,8 @@ func (t *primaryTracker) keepProbing(ctx context.Context) (round *hostProbingPer
 		round := &hostProbingPeriod{errByHostIndex: map[int]error{}}
 		ctx, round.stop = context.WithCancel(context.WithoutCancel(ctx))
 		round.firstResultsReady, round.markFirstResultsReady = context.WithCancel(ctx)
-		t.round, t.walTimeline = round, 0
+		t.round = round
+		t.walTimeline = 0
 		for i := range t.hosts {
 			go t.probeHostRepeatedly(ctx, round, i)
 		}
@@ -221,7 +226,8 @@ func (t *primaryTracker) recordProbeResult(round *hostProbingPeriod, host int, a
 			time.AfterFunc(slowHostGracePeriod, round.markFirstResultsReady)
 		}
 	}
-	if round.errByHostIndex[host] = err; len(round.errByHostIndex) == len(t.hosts) {
+	round.errByHostIndex[host] = err
+	if len(round.errByHostIndex) == len(t.hosts) {
 		round.markFirstResultsReady()
 	}
 }
@@ -253,7 +259,8 @@ func (p *hostProber) probe(ctx context.Context) (timeline uint64, err error) {
 			return 0, err
 		}
 		network, address := pgconn.NetworkAddress(p.config.Host, p.config.Port)
-		if p.address = address; network == "tcp" {
+		p.address = address
+		if network == "tcp" {
 			p.address = p.conn.Conn().RemoteAddr().String()
 		}
 	}

@@ -43,7 +43,8 @@ func (r *reader) recordReplicatedWrite(writes int64, discarded bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	close(r.state.changed)
-	r.state.lastReplicatedWrite, r.state.changed = writes, make(chan struct{})
+	r.state.lastReplicatedWrite = writes
+	r.state.changed = make(chan struct{})
 	if discarded {
 		r.state.lostCommitCount++
 	}
@@ -154,7 +155,8 @@ func (r *replicationCheckedRows) Next() bool {
 func (r *replicationCheckedRows) Close() {
 	if r.finish != nil {
 		r.Rows.Close()
-		r.err, r.finish = r.finish(r.Rows.Err()), nil
+		r.err = r.finish(r.Rows.Err())
+		r.finish = nil
 	}
 }
 

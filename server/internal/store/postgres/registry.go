@@ -84,7 +84,8 @@ func OpenRegistry(ctx context.Context, url string) (*Registry, error) {
 // a new connection. Calls then meet their deadlines even on a slow network.
 func registryConfig(base *pgxpool.Config) *pgxpool.Config {
 	config := base.Copy()
-	config.MaxConns, config.MaxConnIdleTime = maxRegistryConns, time.Minute
+	config.MaxConns = maxRegistryConns
+	config.MaxConnIdleTime = time.Minute
 	config.ShouldPing = func(context.Context, pgxpool.ShouldPingParams) bool { return false }
 	config.ConnConfig.DefaultQueryExecMode = pgx.QueryExecModeExec
 	config.ConnConfig.RuntimeParams["default_transaction_isolation"] = "read committed" // see lockMemberSQL

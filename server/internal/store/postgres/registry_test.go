@@ -23,7 +23,8 @@ func openRegistry(t *testing.T, url string) *postgres.Registry {
 		t.Fatal(err)
 	}
 	t.Cleanup(r.Close)
-	if err := errors.Join(r.PrepareRoom(t.Context(), cluster.Room{Name: "xa_1", Port: 9101}), r.AddRoom(t.Context(), cluster.Room{Name: "xa_1", Port: 9101})); err != nil {
+	err = errors.Join(r.PrepareRoom(t.Context(), cluster.Room{Name: "xa_1", Port: 9101}), r.AddRoom(t.Context(), cluster.Room{Name: "xa_1", Port: 9101}))
+	if err != nil {
 		t.Fatal(err)
 	}
 	return r
@@ -57,7 +58,8 @@ func acquire(t *testing.T, r *postgres.Registry, lastSeen cluster.Member, owner 
 }
 
 func TestOneNodeAcquiresARoom(t *testing.T) {
-	r, a := openRegistry(t, pgtest.Database(t)), newClusterMember(1)
+	r := openRegistry(t, pgtest.Database(t))
+	a := newClusterMember(1)
 	room := heartbeat(t, r, &a).Rooms[0]
 	for term := range int64(5) {
 		room.OwnershipTerm = term
@@ -82,7 +84,9 @@ func TestOneNodeAcquiresARoom(t *testing.T) {
 }
 
 func TestNewHeartbeatPreventsRoomTakeover(t *testing.T) {
-	r, a, b := openRegistry(t, pgtest.Database(t)), newClusterMember(1), newClusterMember(2)
+	r := openRegistry(t, pgtest.Database(t))
+	a := newClusterMember(1)
+	b := newClusterMember(2)
 	acquire(t, r, cluster.Member{}, &a)
 	seen := a
 	heartbeat(t, r, &a)
@@ -90,7 +94,8 @@ func TestNewHeartbeatPreventsRoomTakeover(t *testing.T) {
 		t.Fatal("a room must be acquired only if its owner's last heartbeat was seen")
 	}
 	a.IsShuttingDown = true
-	if v := heartbeat(t, r, &a); v.Rooms[0].OwnerID != b.ID() || v.Rooms[0].LeaseDuration != b.LeaseDuration || !slices.Equal(v.Members, []cluster.Member{a, b}) {
+	v := heartbeat(t, r, &a)
+	if v.Rooms[0].OwnerID != b.ID() || v.Rooms[0].LeaseDuration != b.LeaseDuration || !slices.Equal(v.Members, []cluster.Member{a, b}) {
 		t.Errorf("heartbeat() = %+v", v)
 	}
 	next := cluster.Member{Address: a.Address, RunID: "next", HeartbeatCount: 7, IsJoining: true}
@@ -109,7 +114,8 @@ func TestNewHeartbeatPreventsRoomTakeover(t *testing.T) {
 // A node that takes over a room must wait for a running heartbeat of the node that serves the room. Here the serving
 // node has no registry row yet, so a row lock alone would not cause this wait.
 func TestRoomTakeoverWaitsForRunningHeartbeat(t *testing.T) {
-	r, a := openRegistry(t, pgtest.Database(t)), newClusterMember(1)
+	r := openRegistry(t, pgtest.Database(t))
+	a := newClusterMember(1)
 	seen := a
 	a.HeartbeatCount++
 	commit, err := r.BeginHeartbeat(t.Context(), a)
@@ -127,7 +133,8 @@ func TestRoomTakeoverWaitsForRunningHeartbeat(t *testing.T) {
 // A node's request to release a room times out, and the node then acquires the room again. If the old request reaches
 // the database later, it must have no effect.
 func TestDelayedRoomReleaseIsIgnored(t *testing.T) {
-	r, a := openRegistry(t, pgtest.Database(t)), newClusterMember(1)
+	r := openRegistry(t, pgtest.Database(t))
+	a := newClusterMember(1)
 	acquire(t, r, cluster.Member{}, &a)
 	first := heartbeat(t, r, &a).Rooms[0]
 	acquire(t, r, cluster.Member{}, &a)
@@ -143,7 +150,8 @@ func TestDelayedRoomReleaseIsIgnored(t *testing.T) {
 // that database must fail.
 func TestHeartbeatFailsWithoutSynchronousStandby(t *testing.T) {
 	server := pgtest.Start(t)
-	r, a := openRegistry(t, server.Database(t)), newClusterMember(1)
+	r := openRegistry(t, server.Database(t))
+	a := newClusterMember(1)
 	heartbeat(t, r, &a)
 	server.Exec(t, "postgres", `ALTER SYSTEM SET synchronous_standby_names = 'gone'`)
 	server.Kill()
@@ -166,7 +174,9 @@ func TestHeartbeatFailsWithoutSynchronousStandby(t *testing.T) {
 // Heartbeats must not be stored in an unlogged table, because crash recovery and failover empty such tables.
 func TestHeartbeatsSurviveACrash(t *testing.T) {
 	server := pgtest.Start(t)
-	r, a, b := openRegistry(t, server.Database(t)), newClusterMember(1), newClusterMember(2)
+	r := openRegistry(t, server.Database(t))
+	a := newClusterMember(1)
+	b := newClusterMember(2)
 	acquire(t, r, cluster.Member{}, &a)
 	seen := a
 	heartbeat(t, r, &a)
@@ -183,7 +193,8 @@ func TestHeartbeatsSurviveACrash(t *testing.T) {
 }
 
 func TestRoomHostNames(t *testing.T) {
-	r, a := openRegistry(t, pgtest.Database(t)), newClusterMember(1)
+	r := openRegistry(t, pgtest.Database(t))
+	a := newClusterMember(1)
 	add := func(room cluster.Room) error {
 		if err := r.PrepareRoom(t.Context(), room); err != nil {
 			return err
@@ -229,7 +240,9 @@ func TestPausedNodeCannotWriteAfterRoomTakeover(t *testing.T) {
 	if err := first.Log().Append(t.Context(), singleEntryBatch("meeting/m", 1)); err != nil {
 		t.Fatal(err)
 	}
-	paused, resume, writeErr := make(chan struct{}), make(chan struct{}), make(chan error)
+	paused := make(chan struct{})
+	resume := make(chan struct{})
+	writeErr := make(chan error)
 	go func() {
 		writeErr <- first.RunDuringWrite(t.Context(), func() { close(paused); <-resume })
 	}()

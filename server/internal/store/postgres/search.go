@@ -81,9 +81,11 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 			return err
 		}
 		for chunk := range slices.Chunk(matches, searchBatchSize) {
-			documents, numbers := make([]int64, len(chunk)), make([]int, len(chunk))
+			documents := make([]int64, len(chunk))
+			numbers := make([]int, len(chunk))
 			for i, p := range chunk {
-				documents[i], numbers[i] = p.document, p.number
+				documents[i] = p.document
+				numbers[i] = p.number
 			}
 			rows, _ := tx.Query(ctx, `SELECT d.hash, p.number, p.encoded_text
 				FROM unnest($1::bigint[], $2::integer[]) WITH ORDINALITY wanted (document, number, place)

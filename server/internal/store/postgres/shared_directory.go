@@ -48,7 +48,8 @@ func (c *SharedDirectory) DatabaseTime(ctx context.Context) (time.Time, error) {
 // openSharedPool creates a separate pool for the shared directory, so that sign-ins never delay registry calls.
 func openSharedPool(ctx context.Context, config *pgxpool.Config) (*pgxpool.Pool, error) {
 	config = config.Copy()
-	config.MaxConns, config.MaxConnIdleTime = maxSharedConns, time.Minute
+	config.MaxConns = maxSharedConns
+	config.MaxConnIdleTime = time.Minute
 	return pgxpool.NewWithConfig(ctx, config)
 }
 

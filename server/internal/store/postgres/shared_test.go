@@ -165,7 +165,9 @@ func signIn(t *testing.T, c *postgres.SharedDirectory, person roster.PersonID, n
 // tells the device to erase its data. Only the person's home room can set a new PIN.
 func TestOneSignInForAllRooms(t *testing.T) {
 	tc := newTestCluster(t, "a", "b", "c")
-	a, b, c := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b"), tc.registry.SharedDirectory("c")
+	a := tc.registry.SharedDirectory("a")
+	b := tc.registry.SharedDirectory("b")
+	c := tc.registry.SharedDirectory("c")
 	dbA, dbB := tc.openRoom("a"), tc.openRoom("b")
 	tc.must(tc.appendRosterEvent(dbA, "a", roster.PersonSet{Person: personLam}))
 	if _, err := a.Accounts().SetSecret(t.Context(), personLam.ID, "$pin"); err != nil {
@@ -197,7 +199,8 @@ func TestOneSignInForAllRooms(t *testing.T) {
 		t.Errorf("EndedSessions = %v, %v", ended, err)
 	}
 	for _, directory := range []*postgres.SharedDirectory{a, b} { // the device confirms the wipe in each room
-		if got, err := directory.Accounts().EndSession(t.Context(), r.TokenHash); err != nil || got.PendingWipe != protocol.WipeModeKeepUnsentCommands {
+		got, err := directory.Accounts().EndSession(t.Context(), r.TokenHash)
+		if err != nil || got.PendingWipe != protocol.WipeModeKeepUnsentCommands {
 			t.Errorf("%+v, %v", got, err)
 		}
 		if _, err := directory.Accounts().Session(t.Context(), r.TokenHash); !errors.Is(err, account.ErrNoSession) {
@@ -213,7 +216,8 @@ func TestOneSignInForAllRooms(t *testing.T) {
 // the person is removed from the last room.
 func TestPINIsDeletedWithLastMembership(t *testing.T) {
 	tc := newTestCluster(t, "a", "b")
-	a, b := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b")
+	a := tc.registry.SharedDirectory("a")
+	b := tc.registry.SharedDirectory("b")
 	dbA, dbB := tc.openRoom("a"), tc.openRoom("b")
 	tc.must(tc.appendRosterEvent(dbA, "a", roster.PersonSet{Person: personLam}))
 	if _, err := a.Accounts().SetSecret(t.Context(), personLam.ID, "$pin"); err != nil {
@@ -246,7 +250,8 @@ func TestPINIsDeletedWithLastMembership(t *testing.T) {
 // an imported ID, that existing person is not changed.
 func TestImportedRoomAddsPeopleToDirectory(t *testing.T) {
 	tc := newTestCluster(t, "a", "b")
-	a, b := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b")
+	a := tc.registry.SharedDirectory("a")
+	b := tc.registry.SharedDirectory("b")
 	tc.must(tc.appendRosterEvent(tc.openRoom("a"), "a", roster.PersonSet{Person: personLam}))
 	roomAccounts := tc.openRoom("b").Accounts()
 	for _, id := range []roster.PersonID{personLam.ID, personDung.ID} {
@@ -306,9 +311,11 @@ func TestPeopleAreFoundInAllRooms(t *testing.T) {
 
 func TestRemovedPersonIDsAreNotReusedInCluster(t *testing.T) {
 	tc := newTestCluster(t, "a", "b")
-	a, b := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b")
+	a := tc.registry.SharedDirectory("a")
+	b := tc.registry.SharedDirectory("b")
 	dbA, dbB := tc.openRoom("a"), tc.openRoom("b")
-	removed, namesake := roster.Person{ID: "left", Kind: roster.KindPerson, Name: "An"}, roster.Person{ID: "old", Kind: roster.KindPerson, Name: "Bình"}
+	removed := roster.Person{ID: "left", Kind: roster.KindPerson, Name: "An"}
+	namesake := roster.Person{ID: "old", Kind: roster.KindPerson, Name: "Bình"}
 	err := errors.Join(tc.appendRosterEvent(dbA, "a", roster.PersonSet{Person: removed}), tc.appendRosterEvent(dbA, "a", roster.PersonRemoved{Person: removed.ID}),
 		tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: namesake}))
 	if err != nil {

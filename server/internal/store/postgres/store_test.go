@@ -81,7 +81,8 @@ func TestAuditLogChain(t *testing.T) {
 		t.Fatal(err)
 	}
 	found, err := postgres.VerifyChains(t.Context(), address, "", []string{head})
-	if got := found.AuditLog; err != nil || got.FirstBreak != nil || got.EntryCount != 5 || got.HeadHash != head || got.EntryCountByFoundHead[head] != 5 {
+	got := found.AuditLog
+	if err != nil || got.FirstBreak != nil || got.EntryCount != 5 || got.HeadHash != head || got.EntryCountByFoundHead[head] != 5 {
 		t.Errorf("%+v, %v", got, err)
 	}
 	server.ExecInDatabaseAtURL(t, address, `UPDATE audit_log SET person = 'p2' WHERE id = 4`)

@@ -114,7 +114,8 @@ func (w *writer) readLastLogEntry(ctx context.Context) error {
 }
 
 func (w *writer) clearCache() {
-	w.ownerIDByName, w.headByStream = map[string]int64{}, map[streamKey]*streamHead{}
+	w.ownerIDByName = map[string]int64{}
+	w.headByStream = map[streamKey]*streamHead{}
 }
 
 // run processes jobs until the database is closed.
@@ -177,7 +178,8 @@ func (w *writer) runJobsInTransaction(jobs []*writeJob, errs []error) error {
 	defer cancel()
 	succeeded := 0
 	for i, j := range jobs {
-		if errs[i] = w.runJob(ctx, tx, j, len(jobs) > 1); errs[i] == nil {
+		errs[i] = w.runJob(ctx, tx, j, len(jobs) > 1)
+		if errs[i] == nil {
 			succeeded++
 		} else if w.conn.IsClosed() {
 			return fmt.Errorf("%w: %w", ErrUnavailable, errs[i]) // the other jobs are rolled back too

@@ -43,11 +43,13 @@ func (l *AuditLog) Add(ctx context.Context, records ...protocol.AuditRecord) err
 			if err != nil {
 				return err
 			}
-			row.ID, row.Search = lastID+1, l.db.SanitizeText(audit.SearchText(record))
+			row.ID = lastID + 1
+			row.Search = l.db.SanitizeText(audit.SearchText(record))
 			hash := row.ComputeHash(lastHash, &hasher)
 			inserts = append(inserts, statement(`INSERT INTO audit_log (`+auditColumns+`) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)`,
 				row.ID, row.At, row.Person, row.Refused, row.Body, hash[:], row.Category, row.Search, row.ReportID))
-			lastID, lastHash = row.ID, hash
+			lastID = row.ID
+			lastHash = hash
 		}
 		return tx.ExecBatch(inserts)
 	}))
@@ -55,7 +57,8 @@ func (l *AuditLog) Add(ctx context.Context, records ...protocol.AuditRecord) err
 
 // withoutStoredReports omits the records whose report ID is already stored, or occurs earlier in records.
 func withoutStoredReports(tx Tx, records []protocol.AuditRecord) ([]protocol.AuditRecord, error) {
-	out, seen := make([]protocol.AuditRecord, 0, len(records)), map[[2]string]bool{}
+	out := make([]protocol.AuditRecord, 0, len(records))
+	seen := map[[2]string]bool{}
 	for _, r := range records {
 		if key := [2]string{r.Person, r.ReportID}; r.ReportID != "" {
 			var id int64
@@ -107,7 +110,8 @@ var likeEscaper = strings.NewReplacer("!", "!!", "%", "!%", "_", "!_")
 
 // Find implements audit.Store.
 func (l *AuditLog) Find(ctx context.Context, q audit.Query) ([]protocol.AuditRecord, error) {
-	conditions, args := []string{"true"}, []any{q.Limit}
+	conditions := []string{"true"}
+	args := []any{q.Limit}
 	add := func(comparison string, arg any) {
 		args = append(args, arg)
 		conditions = append(conditions, fmt.Sprintf("%s $%d", comparison, len(args)))

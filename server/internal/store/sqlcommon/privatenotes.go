@@ -60,7 +60,8 @@ func (n *Notes) Append(ctx context.Context, notebook privatenotes.NotebookID, e 
 		}
 		var bookID int64
 		var lastSeq uint64
-		if _, err := scanOptional(tx.Query(`SELECT `+notebookIDSQL+`, `+lastNoteSeqSQL, notebook.Person, notebook.Meeting), &bookID, &lastSeq); err != nil {
+		_, err = scanOptional(tx.Query(`SELECT `+notebookIDSQL+`, `+lastNoteSeqSQL, notebook.Person, notebook.Meeting), &bookID, &lastSeq)
+		if err != nil {
 			return err
 		}
 		if e.Seq != lastSeq+1 {
@@ -117,7 +118,8 @@ func (n *Notes) Find(ctx context.Context, notebook privatenotes.NotebookID, clie
 	if err != nil || !found {
 		return privatenotes.CommandResult{}, false, err
 	}
-	result.Code, result.What = receipt.Code, receipt.RefusalSubject
+	result.Code = receipt.Code
+	result.What = receipt.RefusalSubject
 	if len(receipt.Positions) > 0 {
 		result.Seq = receipt.Positions[0].Seq
 	}

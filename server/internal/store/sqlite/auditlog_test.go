@@ -42,7 +42,8 @@ func TestAuditLogChain(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if got := verifyChains(t, dir, head).AuditLog; got.FirstBreak != nil || got.EntryCount != 5 || got.HeadHash != head || got.EntryCountByFoundHead[head] != 5 {
+	got := verifyChains(t, dir, head).AuditLog
+	if got.FirstBreak != nil || got.EntryCount != 5 || got.HeadHash != head || got.EntryCountByFoundHead[head] != 5 {
 		t.Errorf("%+v", got)
 	}
 	tamperWithDatabase(t, dir, `UPDATE audit_log SET person = 'p2' WHERE id = 4`)

@@ -32,7 +32,9 @@ type checkpointer struct {
 // startCheckpointer starts the background checkpoint goroutine.
 func (db *DB) startCheckpointer() {
 	ctx, cancel := context.WithCancel(context.Background())
-	db.checkpointer.wake, db.checkpointer.cancel, db.checkpointer.done = make(chan struct{}, 1), cancel, make(chan struct{})
+	db.checkpointer.wake = make(chan struct{}, 1)
+	db.checkpointer.cancel = cancel
+	db.checkpointer.done = make(chan struct{})
 	db.checkpointer.wake <- struct{}{}
 	db.checkpointer.waitForMoreCommits = func(ctx context.Context) {
 		select {
@@ -83,7 +85,8 @@ func (db *DB) checkpointIfNeeded(ctx context.Context) error {
 		if err != nil || ctx.Err() != nil {
 			return err
 		}
-		if db.preallocateWAL(ctx, frames); frames-checkpointed < minWALPagesForCheckpoint {
+		db.preallocateWAL(ctx, frames)
+		if frames-checkpointed < minWALPagesForCheckpoint {
 			return nil
 		}
 		if commits == previousCommits || frames-checkpointed >= walPagesForUrgentCheckpoint {

@@ -44,7 +44,8 @@ func TestBackgroundCheckpoint(t *testing.T) {
 		if _, checkpointed := state(); checkpointed > 0 {
 			t.Errorf("%d frames were checkpointed during writes, want 0", checkpointed)
 		}
-		if pauses++; pauses < 3 {
+		pauses++
+		if pauses < 3 {
 			write(1)
 		}
 	}

@@ -167,7 +167,8 @@ func verifyAfterKill(t *testing.T, dir string, acknowledged uint64) uint64 {
 	}
 	heads := map[string]uint64{}
 	for _, e := range saved.Entries {
-		if heads[e.Stream]++; e.Seq != heads[e.Stream] {
+		heads[e.Stream]++
+		if e.Seq != heads[e.Stream] {
 			t.Fatalf("%s: sequence number = %d, want %d", e.Stream, e.Seq, heads[e.Stream])
 		}
 	}

@@ -17,7 +17,8 @@ func (db *DB) ExportRows(ctx context.Context, table string, columns []string, ea
 		}
 		defer func() { err = errors.Join(err, rows.Close()) }()
 		for rows.Next() {
-			row, dest := make([]any, len(columns)), make([]any, len(columns))
+			row := make([]any, len(columns))
+			dest := make([]any, len(columns))
 			for i := range row {
 				dest[i] = &row[i]
 			}

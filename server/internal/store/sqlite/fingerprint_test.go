@@ -59,7 +59,9 @@ func TestCopyStartsNewEpoch(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
-			data, old, other := filepath.Join(dir, "data"), filepath.Join(dir, "old"), filepath.Join(dir, "new")
+			data := filepath.Join(dir, "data")
+			old := filepath.Join(dir, "old")
+			other := filepath.Join(dir, "new")
 			readEpoch(t, data)
 			runShell(t, `cp -a "$DATA" "$OLD"`, data, old, other)
 			before := readEpoch(t, data)

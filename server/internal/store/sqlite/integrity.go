@@ -78,7 +78,8 @@ func (check *deferredIntegrityCheck) end(done bool) {
 	check.mu.Lock()
 	defer check.mu.Unlock()
 	check.cancel()
-	check.cancel, check.pending = nil, !done
+	check.cancel = nil
+	check.pending = !done
 	check.wg.Done()
 }
 

@@ -90,7 +90,8 @@ func TestDeferredCheckFindsCorruptIndex(t *testing.T) {
 	db := openAt(t, dir)
 	hash := strings.Repeat("a", 64)
 	const pages = 30
-	if err := db.Documents().PutDocument(t.Context(), document.Record{Hash: hash, Info: document.Info{PageSizes: make([]document.Size, pages)}}); err != nil {
+	err := db.Documents().PutDocument(t.Context(), document.Record{Hash: hash, Info: document.Info{PageSizes: make([]document.Size, pages)}})
+	if err != nil {
 		t.Fatal(err)
 	}
 	for page := range pages {
@@ -155,7 +156,8 @@ func TestOpenDoesNotReadWholeDatabase(t *testing.T) {
 	const size, batches = 200_000, 100
 	for seq := range uint64(batches) {
 		e := engine.LogEntry{Stream: "meeting/m", Seq: seq + 1, Body: bytes.Repeat([]byte("x"), size)}
-		if err := db.Log().Append(context.Background(), engine.LogWriteBatch{Owner: "meeting/m", Entries: []engine.LogEntry{e}}); err != nil {
+		err := db.Log().Append(context.Background(), engine.LogWriteBatch{Owner: "meeting/m", Entries: []engine.LogEntry{e}})
+		if err != nil {
 			t.Fatal(err)
 		}
 	}

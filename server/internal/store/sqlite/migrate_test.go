@@ -11,7 +11,8 @@ import (
 )
 
 func TestLaterMigrationIsAppliedOnceAndAtomically(t *testing.T) {
-	ctx, dir := t.Context(), t.TempDir()
+	ctx := t.Context()
+	dir := t.TempDir()
 	room, err := Open(ctx, dir)
 	if err != nil {
 		t.Fatal(err)

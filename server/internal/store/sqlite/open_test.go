@@ -208,7 +208,8 @@ func TestClose(t *testing.T) {
 					}
 					return
 				}
-				if stored[i]++; stored[i] == 10 {
+				stored[i]++
+				if stored[i] == 10 {
 					started <- struct{}{}
 				}
 			}

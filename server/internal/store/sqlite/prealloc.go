@@ -50,7 +50,8 @@ func (db *DB) preallocateWAL(ctx context.Context, frames int) {
 		// Take exclusive use of the writer, because a commit could extend the file at the same time.
 		err = db.withWriter(ctx, func(*writer) error {
 			info, err := f.Stat()
-			if growing = err == nil && info.Size() < want; growing {
+			growing = err == nil && info.Size() < want
+			if growing {
 				_, err = f.WriteAt(zeros[:], info.Size())
 			}
 			return err

@@ -142,7 +142,8 @@ func BenchmarkSearch(b *testing.B) {
 		for page := range 200 {
 			text := benchPage(doc*200 + page)
 			if page%5 == 0 {
-				text.Lines[20].Words[3].Text, text.Lines[20].Words[4].Text = "đầu", "tư"
+				text.Lines[20].Words[3].Text = "đầu"
+				text.Lines[20].Words[4].Text = "tư"
 			}
 			if err := db.Documents().PutText(b.Context(), hash, page+1, text); err != nil {
 				b.Fatal(err)
@@ -166,7 +167,8 @@ func BenchmarkSearch(b *testing.B) {
 			}
 			var ours, plain time.Duration
 			for b.Loop() {
-				start, hits := time.Now(), 0
+				start := time.Now()
+				hits := 0
 				err := db.Documents().Search(b.Context(), hashes, q, 0, func(_ string, _ int, text document.Text) bool {
 					hits += len(q.Find(text.WordTexts(), 100))
 					return hits < protocol.MaxHits
@@ -175,8 +177,10 @@ func BenchmarkSearch(b *testing.B) {
 				if err != nil || hits != min(c.pages, protocol.MaxHits) {
 					b.Fatal(hits, err)
 				}
-				start, hits = time.Now(), 0
-				if err := raw.QueryRow(`SELECT count(*) FROM search_index WHERE search_index MATCH ?`, column+` : "`+q.Phrase()+`"`).Scan(&hits); err != nil || hits != c.pages {
+				start = time.Now()
+				hits = 0
+				err = raw.QueryRow(`SELECT count(*) FROM search_index WHERE search_index MATCH ?`, column+` : "`+q.Phrase()+`"`).Scan(&hits)
+				if err != nil || hits != c.pages {
 					b.Fatal(hits, err)
 				}
 				plain += time.Since(start)

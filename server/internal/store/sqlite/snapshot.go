@@ -98,7 +98,8 @@ func (c *txn) saveLastSnapshotChunk(owner string, reducerVersion int, s engine.S
 	if err != nil {
 		return err
 	}
-	if _, err := c.Exec(`DELETE FROM snapshot_chunk WHERE stream = ? AND ((reducer_version, seq) != (?, ?) OR chunk >= ?)`, stream, reducerVersion, int64(s.Seq), before); err != nil {
+	_, err = c.Exec(`DELETE FROM snapshot_chunk WHERE stream = ? AND ((reducer_version, seq) != (?, ?) OR chunk >= ?)`, stream, reducerVersion, int64(s.Seq), before)
+	if err != nil {
 		return err
 	}
 	_, err = c.Exec(`INSERT OR REPLACE INTO snapshot (stream, seq, reducer_version, state) VALUES (?, ?, ?, ?)`,

@@ -119,7 +119,8 @@ func testAccountSecrets(t *testing.T, open func() account.Store) {
 }
 
 func testAccountState(t *testing.T, open func() account.Store) {
-	s, ctx := open(), t.Context()
+	s := open()
+	ctx := t.Context()
 	want := func(after string, generation int64, state string) {
 		t.Helper()
 		if got, err := s.Account(ctx, "p1"); err != nil || got != (account.Account{SecretGeneration: generation, State: state}) {
@@ -130,7 +131,9 @@ func testAccountState(t *testing.T, open func() account.Store) {
 		t.Errorf("SwapState without an account: %v", err)
 	}
 	setSecret(t, s, "p1", "$one")
-	if first, second := s.SwapState(ctx, "p1", "", "a"), s.SwapState(ctx, "p1", "", "b"); first != nil || !errors.Is(second, account.ErrConcurrentChange) {
+	first := s.SwapState(ctx, "p1", "", "a")
+	second := s.SwapState(ctx, "p1", "", "b")
+	if first != nil || !errors.Is(second, account.ErrConcurrentChange) {
 		t.Errorf("two swaps from the same state: %v, %v", first, second)
 	}
 	want("a swap", 0, "a")
@@ -152,11 +155,13 @@ func testAccountState(t *testing.T, open func() account.Store) {
 func testAccountChangeSecret(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
-	a, b := newSession("p1", 1, 0), newSession("p1", 2, 0)
+	a := newSession("p1", 1, 0)
+	b := newSession("p1", 2, 0)
 	addSession(t, s, a, "$one", 9)
 	addSession(t, s, b, "$one", 9)
 	for _, person := range []roster.PersonID{"p1", "p2"} {
-		if _, err := s.ChangeSecret(t.Context(), person, "$other", "$two", account.TokenHash{}); !errors.Is(err, account.ErrConcurrentChange) {
+		_, err := s.ChangeSecret(t.Context(), person, "$other", "$two", account.TokenHash{})
+		if !errors.Is(err, account.ErrConcurrentChange) {
 			t.Errorf("ChangeSecret with a wrong old secret: %v, want ErrConflict", err)
 		}
 		if err := s.RehashSecret(t.Context(), person, "$other", "$two"); !errors.Is(err, account.ErrConcurrentChange) {
@@ -194,7 +199,8 @@ func testAccountSessions(t *testing.T, open func() account.Store) {
 
 func testAddSessionRejectsOutdatedSecret(t *testing.T, open func() account.Store) {
 	s := open()
-	r, existing := newSession("p1", 1, 0), newSession("p1", 2, 0)
+	r := newSession("p1", 1, 0)
+	existing := newSession("p1", 2, 0)
 	wantRejected := func(secret string) {
 		t.Helper()
 		if _, err := s.AddSession(t.Context(), r, secret, 1, r.StartedAt); !errors.Is(err, account.ErrConcurrentChange) {
@@ -274,7 +280,9 @@ func testAccountExpiredSessions(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$two")
-	old, otherPersons, fresh := newSession("p1", 1, 0), newSession("p2", 2, 0), newSession("p1", 3, 1)
+	old := newSession("p1", 1, 0)
+	otherPersons := newSession("p2", 2, 0)
+	fresh := newSession("p1", 3, 1)
 	addSession(t, s, old, "$one", 9)
 	addSession(t, s, otherPersons, "$two", 9)
 	addSession(t, s, fresh, "$one", 9)
@@ -289,7 +297,10 @@ func testAccountEndSession(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$two")
-	a, b, c, d := newSession("p1", 1, 0), newSession("p1", 2, 1), newSession("p1", 3, 2), newSession("p2", 4, 3)
+	a := newSession("p1", 1, 0)
+	b := newSession("p1", 2, 1)
+	c := newSession("p1", 3, 2)
+	d := newSession("p2", 4, 3)
 	for _, r := range []account.StoredSession{a, b, c} {
 		addSession(t, s, r, "$one", 9)
 	}
@@ -324,7 +335,8 @@ func testAccountEndSession(t *testing.T, open func() account.Store) {
 func testAccountDeviceWipe(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
-	a, b := newSession("p1", 1, 0), newSession("p1", 2, 1)
+	a := newSession("p1", 1, 0)
+	b := newSession("p1", 2, 1)
 	addSession(t, s, a, "$one", 9)
 	setSecret(t, s, "p1", "$two", a)
 	a.PendingWipe = protocol.WipeModeKeepUnsentCommands
@@ -345,7 +357,9 @@ func testNewSecretEndsSessions(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$two")
-	a, b, other := newSession("p1", 1, 0), newSession("p1", 2, 0), newSession("p2", 3, 0)
+	a := newSession("p1", 1, 0)
+	b := newSession("p1", 2, 0)
+	other := newSession("p2", 3, 0)
 	addSession(t, s, other, "$two", 9)
 	addSession(t, s, a, "$one", 9)
 	addSession(t, s, b, "$one", 9)
@@ -355,7 +369,9 @@ func testNewSecretEndsSessions(t *testing.T, open func() account.Store) {
 	ended, err := s.RemoveSecret(t.Context(), "p1")
 	wantSameSessions(t, "RemoveSecret", ended, err, c)
 	s = open()
-	a.PendingWipe, b.PendingWipe, c.PendingWipe = protocol.WipeModeKeepUnsentCommands, protocol.WipeModeKeepUnsentCommands, protocol.WipeModeKeepUnsentCommands
+	a.PendingWipe = protocol.WipeModeKeepUnsentCommands
+	b.PendingWipe = protocol.WipeModeKeepUnsentCommands
+	c.PendingWipe = protocol.WipeModeKeepUnsentCommands
 	wantSessions(t, s, a, b, c)
 	wantSessions(t, s, other)
 }
@@ -391,7 +407,8 @@ func testAccountConcurrent(t *testing.T, open func() account.Store) {
 			secret := fmt.Sprintf("$%d", i%4)
 			r := newSession("p1", byte(i+1), 0)
 			r.Device.Name = secret
-			if _, err := s.AddSession(t.Context(), r, secret, 100, r.StartedAt); err != nil && !errors.Is(err, account.ErrConcurrentChange) {
+			_, err := s.AddSession(t.Context(), r, secret, 100, r.StartedAt)
+			if err != nil && !errors.Is(err, account.ErrConcurrentChange) {
 				t.Errorf("AddSession: %v", err)
 			}
 		})

@@ -31,7 +31,9 @@ func testAuditFind(t *testing.T, open func() audit.Store) {
 		newSignInRecord(0, "p1", protocol.SignedIn), newSignInRecord(1, "", protocol.SignInRefused), newSignInRecord(2, "p1", protocol.SignInRefused), newSignInRecord(3, "p2", protocol.SignedIn),
 	}
 	all[2].Category = protocol.AuditGuessing
-	all[3].Category, all[3].Title, all[3].Address = protocol.AuditDocuments, "Tờ trình 100%.pdf", "192.168.1.20"
+	all[3].Category = protocol.AuditDocuments
+	all[3].Title = "Tờ trình 100%.pdf"
+	all[3].Address = "192.168.1.20"
 	if err := s.Add(t.Context(), all[:3]...); err != nil {
 		t.Fatal(err)
 	}

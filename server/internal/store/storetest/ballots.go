@@ -58,7 +58,8 @@ func testBallotsPersist(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	ctx := t.Context()
 	CreateBox(t, s, testVoteID, 1, 20)
-	first, second := testBallot(1, 0), testBallot(2, 1)
+	first := testBallot(1, 0)
+	second := testBallot(2, 1)
 	for i, err := range AddBallots(t, s, first, second, first) {
 		if want := []error{nil, nil, ballotbox.ErrDuplicate}[i]; !errors.Is(err, want) {
 			t.Errorf("ballot %d: %v", i, err)
@@ -91,7 +92,8 @@ func testBallotsPersist(t *testing.T, open func() ballotbox.Store) {
 			t.Errorf("b = %+v", b)
 		}
 	}
-	if got := AddBallots(t, s, testBallot(4, 0), second); !errors.Is(got[0], ballotbox.ErrVoteEnded) || !errors.Is(got[1], ballotbox.ErrDuplicate) {
+	got := AddBallots(t, s, testBallot(4, 0), second)
+	if !errors.Is(got[0], ballotbox.ErrVoteEnded) || !errors.Is(got[1], ballotbox.ErrDuplicate) {
 		t.Errorf("after the close: %v", got)
 	}
 	if again, err := s.Seal(ctx, testVoteID); err != nil || len(again) != 2 {
@@ -132,7 +134,8 @@ func testVoteKeyNeverChanges(t *testing.T, open func() ballotbox.Store) {
 		}
 	}
 	s = open()
-	if got, err := s.Find(t.Context(), testVoteID); err != nil || string(got.PrivateKey) != "first" || string(got.PublicKey) != "public 1" || got.Sealed || len(got.PollJSON) > 0 {
+	got, err := s.Find(t.Context(), testVoteID)
+	if err != nil || string(got.PrivateKey) != "first" || string(got.PublicKey) != "public 1" || got.Sealed || len(got.PollJSON) > 0 {
 		t.Errorf("Find = %+v, %v, want an open box with the first keys", got, err)
 	}
 	if got := AddBallots(t, s, testBallot(1, 0))[0]; !errors.Is(got, ballotbox.ErrNoVote) {

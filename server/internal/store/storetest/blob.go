@@ -84,7 +84,8 @@ func testBlobsRead(t *testing.T, open func() document.BlobStore) {
 }
 
 func testBlobsDeduplicate(t *testing.T, open func() document.BlobStore) {
-	s, data := open(), []byte("the same")
+	s := open()
+	data := []byte("the same")
 	var wg sync.WaitGroup
 	for range 20 {
 		wg.Go(func() {
@@ -171,13 +172,15 @@ func testBlobsBadHashes(t *testing.T, open func() document.BlobStore) {
 func testBlobsResumeUpload(t *testing.T, open func() document.BlobStore) {
 	content := bytes.Repeat([]byte("biên bản "), 5_000)
 	for _, size := range []int64{-1, int64(len(content))} {
-		s, key := open(), fmt.Sprint("of ", size)
+		s := open()
+		key := fmt.Sprint("of ", size)
 		for _, cutAt := range []int{0, 1, 30_000, 30_000} {
 			progress, err := s.UploadProgress(t.Context(), key)
 			if err != nil || progress.Hash != sha256Hex(content[:progress.SizeBytes]) {
 				t.Fatalf("UploadProgress() = %+v, %v", progress, err)
 			}
-			if _, err = s.ResumeUpload(t.Context(), key, progress.SizeBytes, size, readerFailingAfter(content[progress.SizeBytes:max(cutAt, int(progress.SizeBytes))]), 1<<20, nil); !errors.Is(err, errConnectionLost) {
+			_, err = s.ResumeUpload(t.Context(), key, progress.SizeBytes, size, readerFailingAfter(content[progress.SizeBytes:max(cutAt, int(progress.SizeBytes))]), 1<<20, nil)
+			if !errors.Is(err, errConnectionLost) {
 				t.Fatal(err)
 			}
 			s = open()

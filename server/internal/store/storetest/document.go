@@ -145,7 +145,9 @@ func testDocumentPendingText(t *testing.T, open func() document.Store) {
 	for _, r := range []document.Record{newDocument("c", 3), newDocument("a", 2), newDocument("b", 1)} {
 		putDocument(t, s, r)
 	}
-	a, b, c := fakeHash("a"), fakeHash("b"), fakeHash("c")
+	a := fakeHash("a")
+	b := fakeHash("b")
+	c := fakeHash("c")
 	check(document.PendingText{Hash: a, NextPage: 1}, document.PendingText{Hash: b, NextPage: 1}, document.PendingText{Hash: c, NextPage: 1})
 	putText(t, s, a, 1, document.Text{})
 	putText(t, s, b, 1, pageText("x"))
@@ -212,9 +214,11 @@ func testDocumentScannedPages(t *testing.T, open func() document.Store) {
 		t.Helper()
 		hashes, listErr := s.ListPendingScans(t.Context())
 		scans, pagesErr := s.ScannedPages(t.Context(), a)
-		pending, recognized := scans.PendingPages, scans.RecognizedCount
+		pending := scans.PendingPages
+		recognized := scans.RecognizedCount
 		coverage, err := s.Coverage(t.Context(), []string{a})
-		if err := errors.Join(listErr, pagesErr, err); err != nil || fmt.Sprint(hashes) != fmt.Sprint(wantHashes) || fmt.Sprint(pending, recognized) != wantPages || coverage[a] != wantCoverage {
+		err = errors.Join(listErr, pagesErr, err)
+		if err != nil || fmt.Sprint(hashes) != fmt.Sprint(wantHashes) || fmt.Sprint(pending, recognized) != wantPages || coverage[a] != wantCoverage {
 			t.Errorf("documents %v, pending %v, recognised %d, coverage %+v, error %v", hashes, pending, recognized, coverage[a], err)
 		}
 	}
@@ -237,7 +241,8 @@ func testDocumentScannedPages(t *testing.T, open func() document.Store) {
 
 func testDocumentOriginalFiles(t *testing.T, open func() document.Store) {
 	s := open()
-	first, second := document.OriginalFile{Hash: fakeHash("1"), Name: "Tờ trình.docx", SizeBytes: 12}, document.OriginalFile{Hash: fakeHash("2"), SizeBytes: 5 << 30}
+	first := document.OriginalFile{Hash: fakeHash("1"), Name: "Tờ trình.docx", SizeBytes: 12}
+	second := document.OriginalFile{Hash: fakeHash("2"), SizeBytes: 5 << 30}
 	if err := s.PutOriginal(t.Context(), fakeHash("a"), first); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("PutOriginal without a document: %v, want ErrNotFound", err)
 	}

@@ -47,7 +47,8 @@ func testDocumentHashesAfterScrub(t *testing.T, open func() document.Store) {
 }
 
 func testNotesDeletePerson(t *testing.T, open func() privatenotes.Store) {
-	s, other := open(), privatenotes.NotebookID{Person: "binh", Meeting: testNotebook.Meeting}
+	s := open()
+	other := privatenotes.NotebookID{Person: "binh", Meeting: testNotebook.Meeting}
 	appendNotes(t, s, testNotebook, newNoteEntry(1))
 	appendNotes(t, s, other, newNoteEntry(1))
 	if err := s.SaveSnapshot(t.Context(), testNotebook, 1, privatenotes.Snapshot{Seq: 1, State: []byte("{}")}); err != nil {
@@ -66,7 +67,8 @@ func wantAddressForgotten(t *testing.T, s mailqueue.Store, deliveries []mailqueu
 	if err := s.ForgetAddresses(t.Context(), deliveries[0].Person); err != nil {
 		t.Fatal(err)
 	}
-	deliveries[0].Address, deliveries[0].ServerReply = "", ""
+	deliveries[0].Address = ""
+	deliveries[0].ServerReply = ""
 	if got, err := s.Deliveries(t.Context(), "m"); err != nil || !reflect.DeepEqual(got, deliveries) {
 		t.Errorf("%v, %+v\nwant\n%+v", err, got, deliveries)
 	}

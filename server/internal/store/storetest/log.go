@@ -109,7 +109,8 @@ func testLogEmpty(t *testing.T, open func() engine.Log) {
 	if saved := loadOwnerStreams(t, l, testStreamOwner, testReducerVersion); len(saved.Entries)+len(saved.Snapshots) != 0 {
 		t.Errorf("Load of an unknown owner = %v, want nothing", saved)
 	}
-	if _, ok, err := l.Receipt(t.Context(), testStreamOwner, engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: "x"}); ok || err != nil {
+	_, ok, err := l.Receipt(t.Context(), testStreamOwner, engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: "x"})
+	if ok || err != nil {
 		t.Errorf("Receipt of an unknown owner: %t, %v", ok, err)
 	}
 	if all, err := l.Summaries(t.Context()); len(all) != 0 || err != nil {
@@ -254,7 +255,8 @@ func testLogReopen(t *testing.T, open func() engine.Log) {
 		Owner: testStreamOwner, Entries: []engine.LogEntry{newEntry(meetingStream, 1), newEntry(agendaItemStream, 1), newEntry(meetingStream, 2)},
 		Receipts: []engine.Receipt{receipt}, Summary: &summary,
 	})
-	if err := l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, []engine.Snapshot{{Stream: meetingStream, Seq: 1, State: []byte("s")}}); err != nil {
+	err = l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, []engine.Snapshot{{Stream: meetingStream, Seq: 1, State: []byte("s")}})
+	if err != nil {
 		t.Fatal(err)
 	}
 	before := loadOwnerStreams(t, l, testStreamOwner, testReducerVersion)
@@ -283,7 +285,8 @@ func testLogKeepsStreamOwnersSeparate(t *testing.T, open func() engine.Log) {
 	l := open()
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 1)))
 	mustAppend(t, l, engine.LogWriteBatch{Owner: "room", Entries: []engine.LogEntry{newEntry("room", 1), newEntry("room", 2)}})
-	if err := l.SaveSnapshots(t.Context(), "room", testReducerVersion, []engine.Snapshot{{Stream: "room", Seq: 1, State: []byte("r")}}); err != nil {
+	err := l.SaveSnapshots(t.Context(), "room", testReducerVersion, []engine.Snapshot{{Stream: "room", Seq: 1, State: []byte("r")}})
+	if err != nil {
 		t.Fatal(err)
 	}
 	if err := l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, nil); err != nil {

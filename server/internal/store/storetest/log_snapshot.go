@@ -24,7 +24,8 @@ func testLogReceipts(t *testing.T, open func() engine.Log) {
 	two := newReceipt("y", protocol.Position{Stream: agendaItemStream, Seq: 1})
 	b := newBatch(newEntry(meetingStream, 1), newEntry(meetingStream, 2), newEntry(agendaItemStream, 1))
 	refused := newReceipt("no")
-	refused.Code, refused.RefusalSubject = "not_allowed", "page.show"
+	refused.Code = "not_allowed"
+	refused.RefusalSubject = "page.show"
 	b.Receipts = []engine.Receipt{one, two, refused, newReceipt("nothing")}
 	mustAppend(t, l, b)
 	for _, want := range b.Receipts {
@@ -323,7 +324,8 @@ func testLogLength(t *testing.T, open func() engine.Log) {
 	l := open()
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 1), newEntry(meetingStream, 2), newEntry(agendaItemStream, 1)))
 	mustAppend(t, l, engine.LogWriteBatch{Owner: "room", Entries: []engine.LogEntry{newEntry("room", 1)}})
-	if err := l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, []engine.Snapshot{{Stream: meetingStream, Seq: 2, State: []byte("s")}}); err != nil {
+	err := l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, []engine.Snapshot{{Stream: meetingStream, Seq: 2, State: []byte("s")}})
+	if err != nil {
 		t.Fatal(err)
 	}
 	for owner, want := range map[string]int64{testStreamOwner: 3, "room": 1, "meeting/unknown": 0} {

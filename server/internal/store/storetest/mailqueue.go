@@ -74,14 +74,16 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 	want := []mailqueue.Delivery{sent, refused, {MailingID: "one", Person: "c", State: mailqueue.Replaced, At: second.QueuedAt},
 		{MailingID: "two", Person: "a", State: mailqueue.Waiting, At: second.QueuedAt}, {MailingID: "two", Person: "c", State: mailqueue.Waiting, At: second.QueuedAt}}
 	for i := range want {
-		want[i].Address, want[i].Metadata = string(want[i].Person)+"@hailam.gov.vn", json.RawMessage(map[bool]string{true: "1", false: "2"}[i < 3])
+		want[i].Address = string(want[i].Person) + "@hailam.gov.vn"
+		want[i].Metadata = json.RawMessage(map[bool]string{true: "1", false: "2"}[i < 3])
 	}
 	if !reflect.DeepEqual(records, want) {
 		t.Errorf("%+v\nwant\n%+v", records, want)
 	}
 	// This e-mail was already being sent when a newer e-mail replaced it in the queue. Its final state is therefore
 	// Sent.
-	want[2].State, want[2].At = mailqueue.Sent, at.Add(2*time.Hour)
+	want[2].State = mailqueue.Sent
+	want[2].At = at.Add(2 * time.Hour)
 	saveOutcome(want[2])
 	if records, err = s.Deliveries(t.Context(), "m"); err != nil || !reflect.DeepEqual(records, want) {
 		t.Errorf("%v, %+v\nwant\n%+v", err, records, want)
@@ -111,7 +113,8 @@ func testMailQueueContacts(t *testing.T, open func() mailqueue.Store) {
 	}
 	s = open()
 	got, err := s.Contacts(t.Context())
-	if want := (map[roster.PersonID]roster.Contact{"a": {Mail: "a2@hailam.gov.vn", Phone: "113"}}); err != nil || !reflect.DeepEqual(got, want) {
+	want := (map[roster.PersonID]roster.Contact{"a": {Mail: "a2@hailam.gov.vn", Phone: "113"}})
+	if err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("Contacts() = %v, %v", got, err)
 	}
 }

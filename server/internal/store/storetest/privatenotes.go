@@ -73,7 +73,8 @@ func testNotesConflict(t *testing.T, open func() privatenotes.Store) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if err := s.Append(t.Context(), privatenotes.NotebookID{Person: "new", Meeting: "m1"}, newNoteEntry(2)); !errors.Is(err, privatenotes.ErrConflict) {
+	err := s.Append(t.Context(), privatenotes.NotebookID{Person: "new", Meeting: "m1"}, newNoteEntry(2))
+	if !errors.Is(err, privatenotes.ErrConflict) {
 		t.Errorf("Append to a new notebook at sequence 2: %v", err)
 	}
 	appendNotes(t, s, testNotebook, newNoteEntry(3))
@@ -118,7 +119,8 @@ func testNotesStoreSavesResultOfNoOpCommand(t *testing.T, open func() privatenot
 		if result, ok, err := s.Find(t.Context(), testNotebook, want.Client, want.Command); result != want || !ok || err != nil {
 			t.Errorf("Find: %+v, %t, %v", result, ok, err)
 		}
-		if result, ok, err := s.Find(t.Context(), privatenotes.NotebookID{Person: "binh", Meeting: "m1"}, want.Client, want.Command); ok || err != nil {
+		result, ok, err := s.Find(t.Context(), privatenotes.NotebookID{Person: "binh", Meeting: "m1"}, want.Client, want.Command)
+		if ok || err != nil {
 			t.Errorf("Find in another book: %+v, %v", result, err)
 		}
 	}

@@ -111,13 +111,15 @@ func (c *Controller) Enter(ctx context.Context, kind Kind, person string) (*Tick
 
 // Acquire waits for a slot, unless the ticket has one. It returns the error of ctx if that ends first.
 func (t *Ticket) Acquire(ctx context.Context) error {
-	c, q := t.controller, &t.controller.queues[t.kind]
+	c := t.controller
+	q := &t.controller.queues[t.kind]
 	c.mu.Lock()
 	if t.hasSlot {
 		c.mu.Unlock()
 		return nil
 	}
-	t.granted, q.waiting = make(chan struct{}), append(q.waiting, t)
+	q.waiting = append(q.waiting, t)
+	t.granted = make(chan struct{})
 	q.grantFreeSlots(limitsByKind[t.kind])
 	c.mu.Unlock()
 	select {
@@ -131,7 +133,8 @@ func (t *Ticket) Acquire(ctx context.Context) error {
 
 // Release gives up the ticket's slot, if it has one. Call it before waiting for the client.
 func (t *Ticket) Release() {
-	c, q := t.controller, &t.controller.queues[t.kind]
+	c := t.controller
+	q := &t.controller.queues[t.kind]
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if !t.hasSlot {
@@ -146,7 +149,8 @@ func (t *Ticket) Release() {
 
 // Yield gives others a turn: it releases the slot, calls wait unless that is nil, and acquires a slot again.
 func (t *Ticket) Yield(ctx context.Context, wait func()) error {
-	if t.Release(); wait != nil {
+	t.Release()
+	if wait != nil {
 		wait()
 	}
 	return t.Acquire(ctx)
@@ -160,7 +164,8 @@ func (t *Ticket) Close() {
 	t.Release()
 	t.controller.mu.Lock()
 	defer t.controller.mu.Unlock()
-	if t.share.tickets--; t.share.tickets == 0 {
+	t.share.tickets--
+	if t.share.tickets == 0 {
 		delete(t.controller.queues[t.kind].shares, t.person)
 	}
 	t.share = nil
@@ -180,8 +185,11 @@ func (q *queue) grantFreeSlots(limit limits) {
 		}
 		t := q.waiting[next]
 		q.waiting = slices.Delete(q.waiting, next, next+1)
-		q.usedSlots, q.turnCount = q.usedSlots+1, q.turnCount+1
-		t.hasSlot, t.share.usedSlots, t.share.lastTurn = true, t.share.usedSlots+1, q.turnCount
+		q.usedSlots = q.usedSlots + 1
+		q.turnCount = q.turnCount + 1
+		t.hasSlot = true
+		t.share.usedSlots = t.share.usedSlots + 1
+		t.share.lastTurn = q.turnCount
 		close(t.granted)
 	}
 }

@@ -18,7 +18,8 @@ func (h *OfficialHandler) registerAnswerForm(r *httpx.Router) {
 // createAnswerForm generates the PDF of the caller's answer to a consultation, unless it exists. It returns the
 // protocol.SigningTarget with which the caller signs that file.
 func (h *OfficialHandler) createAnswerForm(r httpx.Request) (out protocol.SigningTarget, err error) {
-	id, who := r.PathValue("meeting"), r.Caller.Person.ID
+	id := r.PathValue("meeting")
+	who := r.Caller.Person.ID
 	o, err := h.findOfficial(r.Context(), r.Caller, id, meeting.AnswerRef)
 	if err == nil && len(o.document.Versions) == 0 {
 		if err = h.storeAnswerForm(r, o); err == nil {
@@ -45,7 +46,8 @@ func (h *OfficialHandler) storeAnswerForm(r httpx.Request, o officialRequest) er
 		return httpx.ErrNotFound
 	}
 	// Stored files are never deleted, so do not store one for a command that will be refused.
-	if _, err := meeting.Decide(o.state, meeting.Actor{Person: who, IsServer: true}, command(answeredAt, placeholderFile, official.Anchor{}), h.Registry.Now()); err != nil {
+	_, err = meeting.Decide(o.state, meeting.Actor{Person: who, IsServer: true}, command(answeredAt, placeholderFile, official.Anchor{}), h.Registry.Now())
+	if err != nil {
 		return err
 	}
 	file, anchors, err := h.storeOfficialPDF(r, form)

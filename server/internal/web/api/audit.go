@@ -105,14 +105,16 @@ func (h *AuditHandler) addAlerts(r httpx.Request, page *protocol.AuditLog) error
 // findWithoutSecretNames is like audit.Log.Find, but hides the name of each file that has a grade, and skips the records
 // that match only by that name. This cannot be done when a record is written: a file is uploaded before it is graded.
 func (h *AuditHandler) findWithoutSecretNames(ctx context.Context, q audit.Query) (found []protocol.AuditRecord, err error) {
-	isSecret, words := map[string]bool{}, q.SearchWords()
+	isSecret := map[string]bool{}
+	words := q.SearchWords()
 	for _, f := range h.Registry.SecretFiles() {
 		isSecret[f.Hash] = true
 	}
 	for {
 		records, err := h.Log.Find(ctx, q)
 		for _, record := range records {
-			if q.BeforeID = record.ID; isSecret[record.Object] {
+			q.BeforeID = record.ID
+			if isSecret[record.Object] {
 				record.Title = protocol.AuditSecretTitle
 				if slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(audit.SearchText(record), word) }) {
 					continue
@@ -133,7 +135,9 @@ func (h *AuditHandler) recordAndRead(r httpx.Request, q audit.Query) (records []
 	entry := audit.Entry{Action: protocol.AuditLogRead, Object: r.URL.Path}
 	switch filters.Get("format") {
 	case "csv":
-		entry.Action, q.BeforeID, q.Limit = protocol.AuditLogExported, 0, maxExportedRecords+1
+		entry.Action = protocol.AuditLogExported
+		q.BeforeID = 0
+		q.Limit = maxExportedRecords + 1
 	case "", "json":
 	default:
 		return nil, "", httpx.NewBadRequestError("format")

@@ -51,8 +51,11 @@ func (h *BackupHandler) Register(r *httpx.Router) {
 func (h *BackupHandler) state(r httpx.Request) (out protocol.Backups, err error) {
 	if h.Scheduler != nil {
 		out = h.Scheduler.State()
-	} else if out.Postgres = h.LastPostgresBackup != nil; out.Postgres {
-		out.Last, err = h.LastPostgresBackup(r.Context())
+	} else {
+		out.Postgres = h.LastPostgresBackup != nil
+		if out.Postgres {
+			out.Last, err = h.LastPostgresBackup(r.Context())
+		}
 	}
 	return out, err
 }

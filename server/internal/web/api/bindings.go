@@ -21,7 +21,8 @@ func (h *SigningHandler) registerBindings(r *httpx.Router) {
 
 // proposeBinding keeps a binding until it is confirmed, and returns the refusal of the signature that lacked it.
 func (h *SigningHandler) proposeBinding(sender meeting.PersonID, c roster.Certificate) error {
-	c.By, c.Day = sender, org.DateOf(h.Official.Now())
+	c.By = sender
+	c.Day = org.DateOf(h.Official.Now())
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.proposedBySender[sender] = c
@@ -29,7 +30,8 @@ func (h *SigningHandler) proposeBinding(sender meeting.PersonID, c roster.Certif
 }
 
 func (h *SigningHandler) listBindings(r httpx.Request) (protocol.Bindings, error) {
-	room, me := h.Official.Registry.Roster().State(), r.Caller.Person.ID
+	room := h.Official.Registry.Roster().State()
+	me := r.Caller.Person.ID
 	describe := func(c roster.Certificate) protocol.Binding {
 		return protocol.Binding{Certificate: c, HolderName: room.People[c.Person].Name + room.Org.Units[c.Unit].Name, ByName: room.People[c.By].Name}
 	}
@@ -41,9 +43,11 @@ func (h *SigningHandler) listBindings(r httpx.Request) (protocol.Bindings, error
 	}
 	h.mu.Lock()
 	for _, c := range h.proposedBySender {
-		if old, known := room.Certificates[c.Fingerprint]; room.MayBind(me, c) && (!known || old.Revoked && (old.Person != c.Person || old.Unit != c.Unit)) {
+		old, known := room.Certificates[c.Fingerprint]
+		if room.MayBind(me, c) && (!known || old.Revoked && (old.Person != c.Person || old.Unit != c.Unit)) {
 			b := describe(c)
-			b.Proposed, b.Own = true, c.By == me && cmp.Or(c.Person, me) == me
+			b.Proposed = true
+			b.Own = c.By == me && cmp.Or(c.Person, me) == me
 			proposed = append(proposed, b)
 		}
 	}

@@ -23,7 +23,8 @@ func (h *DocumentHandler) registerConfidential(r *httpx.Router) {
 // listDeliveries tells a meeting's secretaries and chairs which devices received a confidential document, and which have
 // confirmed its recall.
 func (h *DocumentHandler) listDeliveries(r httpx.Request) (out protocol.Deliveries, err error) {
-	id, item := r.PathValue("meeting"), meeting.ItemID(r.PathValue("item"))
+	id := r.PathValue("meeting")
+	item := meeting.ItemID(r.PathValue("item"))
 	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, r.Caller, id)
 	if err != nil {
 		return out, err

@@ -117,7 +117,8 @@ func (h *PeopleHandler) listAllDevices(r httpx.Request) (out protocol.AllDevices
 	}
 	slices.SortFunc(out.Devices, compareLastSeen)
 	if omitted := len(out.Devices) - protocol.MaxDevices; omitted > 0 {
-		out.Devices, out.More = out.Devices[:protocol.MaxDevices], omitted
+		out.Devices = out.Devices[:protocol.MaxDevices]
+		out.More = omitted
 	}
 	return out, nil
 }

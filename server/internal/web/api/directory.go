@@ -65,7 +65,8 @@ func (h *PeopleHandler) searchDirectory(r httpx.Request) (out protocol.Directory
 
 // requestPerson asks for a person's consent. Only the order and the roles of body are used; they apply only in this room.
 func (h *PeopleHandler) requestPerson(r httpx.Request, body roster.Person) error {
-	id, room := roster.PersonID(r.PathValue("person")), h.Registry.Roster().State()
+	id := roster.PersonID(r.PathValue("person"))
+	room := h.Registry.Roster().State()
 	if h.Directory == nil || !text.ValidID(string(id)) {
 		return httpx.ErrNoRoute
 	}
@@ -74,7 +75,8 @@ func (h *PeopleHandler) requestPerson(r httpx.Request, body roster.Person) error
 	}
 	// The name stands in for the home room's, so that a full roster or an invalid role is refused now.
 	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: string(id), Order: body.Order, Admin: body.Admin, Roles: body.Roles}
-	if _, err := roster.Decide(room, h.rosterActor(r.Caller), roster.SetPerson{Person: p, Returning: true, FromOtherRoom: true}); err != nil {
+	_, err := roster.Decide(room, h.rosterActor(r.Caller), roster.SetPerson{Person: p, Returning: true, FromOtherRoom: true})
+	if err != nil {
 		return err
 	}
 	ok, err := h.Directory.RequestPerson(r.Context(), p, r.Caller.Person.ID)

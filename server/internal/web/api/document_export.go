@@ -110,7 +110,8 @@ func (h *DocumentHandler) exportAnnotated(r httpx.Request) error {
 func (h *DocumentHandler) sendCopy(r httpx.Request, file readableFile, name string, strokes []annotate.Stroke) error {
 	return h.withModifiedDocumentCopy(r, file.hash, func(ctx context.Context, path, out string) error {
 		if file.rules.IsConfidential() {
-			if path = out; len(strokes) > 0 {
+			path = out
+			if len(strokes) > 0 {
 				path += ".marked"
 			}
 			if err := h.Confidential.WriteMarkedCopy(ctx, path, file.hash, r.Caller.Person.Name); err != nil || path == out {
@@ -181,8 +182,10 @@ func (h *DocumentHandler) strokesForExport(ctx context.Context, caller httpx.Cal
 			return nil, err
 		}
 		for _, stroke := range placed {
-			if stroke.AuthorName = caller.Person.Name; shared {
-				stroke.AuthorName, stroke.StaysOnPage = annotations.ParticipantNames[stroke.Author], true
+			stroke.AuthorName = caller.Person.Name
+			if shared {
+				stroke.AuthorName = annotations.ParticipantNames[stroke.Author]
+				stroke.StaysOnPage = true
 			}
 			out = append(out, stroke)
 		}
@@ -214,7 +217,8 @@ func newMarginNote(id string, version int, x, width float64, text string) annota
 // earlier versions get a label. Strokes that cannot be placed reliably are listed in a margin note. Strokes drawn on
 // later versions are omitted.
 func (h *DocumentHandler) mapStrokesToVersion(ctx context.Context, strokes []ink.Stroke, files map[int]string, version int) (out []annotate.Stroke, err error) {
-	mapsByVersion, unplacedPages := map[int]reanchor.Map{}, map[int][]int{}
+	mapsByVersion := map[int]reanchor.Map{}
+	unplacedPages := map[int][]int{}
 	for _, s := range strokes {
 		if _, ok := mapsByVersion[s.Version]; !ok && s.Version < version && h.Documents.CheckNotErased(files[s.Version]) == nil {
 			if mapsByVersion[s.Version], err = h.Documents.ReanchorMap(ctx, files[s.Version], files[version]); err != nil {

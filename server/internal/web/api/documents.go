@@ -221,9 +221,11 @@ func (h *DocumentHandler) serveDocumentInfo(r httpx.Request) (out protocol.Docum
 		out.NoCopy = true
 		return out, nil
 	}
-	out.Comments, out.CommentCount = document.ToProtocolComments(record.Info.Comments), record.Info.CommentCount
+	out.Comments = document.ToProtocolComments(record.Info.Comments)
+	out.CommentCount = record.Info.CommentCount
 	outline := h.Documents.Outline(r.Context(), record)
-	out.Outline, out.Provisional = outline.Entries, outline.IsProvisional
+	out.Outline = outline.Entries
+	out.Provisional = outline.IsProvisional
 	if len(signatures) == 0 && !out.Provisional { // whether a signer is trusted can change
 		setImmutableCacheHeaders(r)
 	}
@@ -242,7 +244,8 @@ func toProtocolSignatures(all []document.Signature) []protocol.Signature {
 
 // toProtocolTimestamp describes the timestamp that certifies a signature's time, or else its first one.
 func toProtocolTimestamp(s document.Signature) protocol.Timestamp {
-	t, state := s.Certified, protocol.TimestampTrusted
+	t := s.Certified
+	state := protocol.TimestampTrusted
 	switch {
 	case s.IsCertified():
 	case len(s.Timestamps) == 0:
@@ -252,7 +255,8 @@ func toProtocolTimestamp(s document.Signature) protocol.Timestamp {
 	case s.Timestamps[0].OfDocument: // it says nothing about the time of signing
 		return protocol.Timestamp{}
 	default:
-		t, state = s.Timestamps[0], protocol.TimestampUntrusted
+		t = s.Timestamps[0]
+		state = protocol.TimestampUntrusted
 	}
 	return protocol.Timestamp{State: state, At: t.Time, Authority: t.Authority, Later: t.OfDocument}
 }
@@ -284,7 +288,9 @@ func (h *DocumentHandler) servePageTile(r httpx.Request) error {
 			return err
 		}
 	}
-	width, x, y := params[0], params[1], params[2]
+	width := params[0]
+	x := params[1]
+	y := params[2]
 	img, err := h.Documents.Tile(r.Context(), file.hash, page, width, x, y)
 	if err != nil || !file.rules.IsConfidential() {
 		return sendImage(r, img, err)

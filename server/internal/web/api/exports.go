@@ -68,7 +68,8 @@ func (h *ExportHandler) Register(r *httpx.Router) {
 }
 
 func (h *ExportHandler) registerApprovals(r *httpx.Router) {
-	a, mayReview := h.Approvals, func(c httpx.Caller) bool { return export.MayReview(c.Person) }
+	a := h.Approvals
+	mayReview := func(c httpx.Caller) bool { return export.MayReview(c.Person) }
 	listAfter := func(change func(r httpx.Request) error) func(httpx.Request) (protocol.ExportApprovals, error) {
 		return func(r httpx.Request) (protocol.ExportApprovals, error) {
 			if err := change(r); err != nil {
@@ -99,7 +100,8 @@ var errTooManyExports = httpx.NewError(http.StatusTooManyRequests, protocol.Code
 
 // newJob returns an export for the caller, without its Progress and Warn functions. Only Job.Check works without a ticket.
 func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportRequest, ticket *admission.Ticket) *export.Job {
-	d, extender := h.Documents, h.Official.newExtender(ticket)
+	d := h.Documents
+	extender := h.Official.newExtender(ticket)
 	return &export.Job{ExportRequest: request, Person: caller.Person, Now: d.Now().In(workday.VietnamTimeZone).Truncate(time.Second), Program: h.ProgramVersion,
 		Registry: d.Registry, Documents: d.Documents, Confidential: d.Confidential, Device: caller.Session.Device, Notebooks: d.Notes, Ballots: h.Ballots, Worker: d.Annotator,
 		Approvals: h.Approvals,
@@ -186,9 +188,14 @@ func (h *ExportHandler) serveExportFile(r httpx.Request) error {
 		return err
 	}
 	end := protocol.ExportStatus{State: protocol.ExportFailed, Code: protocol.CodeUnavailable} // stays so after a panic
-	defer h.update(job, func(s *protocol.ExportStatus) { s.State, s.Code, s.SHA256 = end.State, end.Code, end.SHA256 })
+	defer h.update(job, func(s *protocol.ExportStatus) {
+		s.State = end.State
+		s.Code = end.Code
+		s.SHA256 = end.SHA256
+	})
 	out := &exportResponse{handler: h, job: job, name: job.status.Name, response: r.Writer, controller: http.NewResponseController(r.Writer), sum: sha256.New()}
-	_, _ = out.controller.SetReadDeadline(time.Time{}), out.controller.SetWriteDeadline(time.Time{})
+	_ = out.controller.SetReadDeadline(time.Time{})
+	_ = out.controller.SetWriteDeadline(time.Time{})
 	err = h.writeExport(r, out)
 	if blob.IsDiskFull(err) || errors.Is(err, &document.Refusal{Code: document.CodeNoSpace}) {
 		err = engine.ErrStorageFull
@@ -201,7 +208,8 @@ func (h *ExportHandler) serveExportFile(r httpx.Request) error {
 		return nil
 	}
 	problem := h.Auth.ToClientError(r.Request, err)
-	if end.Code = problem.Code; out.isBroken || r.Context().Err() != nil {
+	end.Code = problem.Code
+	if out.isBroken || r.Context().Err() != nil {
 		end.Code = ""
 	}
 	h.Auth.Log.Info("export stopped", append(attributes, "err", err)...)
@@ -214,8 +222,10 @@ func (h *ExportHandler) serveExportFile(r httpx.Request) error {
 // writeExport writes the file to out. It takes a slot to prepare each document, and holds it until it has bytes to send.
 func (h *ExportHandler) writeExport(r httpx.Request, out *exportResponse) error {
 	kind := admission.ZIPExport
-	if out.contentType = "application/zip"; export.IsPDF(out.job.request.Kind) {
-		out.contentType, kind = "application/pdf", admission.PDFExport
+	out.contentType = "application/zip"
+	if export.IsPDF(out.job.request.Kind) {
+		out.contentType = "application/pdf"
+		kind = admission.PDFExport
 	}
 	var err error
 	if out.ticket, err = h.Documents.Admission.Open(kind, r.Caller.ID()); err != nil {
@@ -227,7 +237,10 @@ func (h *ExportHandler) writeExport(r httpx.Request, out *exportResponse) error 
 		if err := out.ticket.Yield(r.Context(), nil); err != nil {
 			return err
 		}
-		h.update(out.job, func(s *protocol.ExportStatus) { s.State, s.Percent = protocol.ExportRunning, int(100*share) })
+		h.update(out.job, func(s *protocol.ExportStatus) {
+			s.State = protocol.ExportRunning
+			s.Percent = int(100 * share)
+		})
 		_, err := h.Auth.Reauthenticate(r.Request) // the device may have been reported lost meanwhile
 		return err
 	}
@@ -283,7 +296,8 @@ func (e *exportResponse) Write(p []byte) (total int, err error) {
 	e.ticket.Release()
 	for chunk := range slices.Chunk(p, chunkBytes) {
 		e.handler.update(e.job, func(s *protocol.ExportStatus) {
-			if s.Bytes += int64(len(chunk)); !e.started {
+			s.Bytes += int64(len(chunk))
+			if !e.started {
 				e.started = true
 				e.response.Header().Set("Content-Type", e.contentType)
 				e.response.Header().Set("Content-Disposition", `attachment; filename="`+s.Name+`"`)
@@ -294,7 +308,8 @@ func (e *exportResponse) Write(p []byte) (total int, err error) {
 		_ = e.controller.SetWriteDeadline(time.Now().Add(bodyIdleTimeout))
 		n, err := e.response.Write(chunk)
 		_ = e.controller.SetWriteDeadline(time.Time{})
-		if total += n; err != nil {
+		total += n
+		if err != nil {
 			e.isBroken = true
 			return total, err
 		}

@@ -69,7 +69,9 @@ func (h *ExportHandler) serveArchiveContents(r httpx.Request) (out protocol.Arch
 	for i, d := range out.Documents {
 		if at := indexOfHash(confirmed, d.Hash); at >= 0 {
 			out.Documents[i] = confirmed[at]
-			out.Documents[i].Title, out.Documents[i].Version, out.Documents[i].Confirmed = d.Title, d.Version, true
+			out.Documents[i].Title = d.Title
+			out.Documents[i].Version = d.Version
+			out.Documents[i].Confirmed = true
 		}
 	}
 	return out, err

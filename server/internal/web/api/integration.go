@@ -109,7 +109,8 @@ func (h *IntegrationHandler) authenticateAndLog(r httpx.Request, scope protocol.
 		return caller, refusal
 	}
 	if r.Method != http.MethodGet && r.Method != http.MethodHead {
-		record.What, record.By = protocol.APIWriteRequested, caller.Name // an entry with By is never aggregated
+		record.What = protocol.APIWriteRequested
+		record.By = caller.Name // an entry with By is never aggregated
 	}
 	if err := h.AuditLog.RecordSignIn(ctx, record, r.RemoteAddr); err != nil {
 		return caller, err

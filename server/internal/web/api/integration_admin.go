@@ -46,7 +46,8 @@ func (h *IntegrationHandler) logChange(r httpx.Request, record protocol.SignInRe
 	if record.Name == "" {
 		return h.integrations(secret), nil
 	}
-	record.By, record.Unencrypted = r.Caller.Person.Name, httpx.IsPlainHTTP(r.Request)
+	record.By = r.Caller.Person.Name
+	record.Unencrypted = httpx.IsPlainHTTP(r.Request)
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), httpx.CommandTimeout)
 	defer cancel()
 	return h.integrations(secret), h.AuditLog.RecordSignIn(ctx, record, r.RemoteAddr)
@@ -59,7 +60,9 @@ func (h *IntegrationHandler) accountRecord(r httpx.Request, what, keyID string) 
 		if a.ID != r.PathValue("account") {
 			continue
 		}
-		if record.Person, record.Name = protocol.ServiceAccountLogPrefix+a.ID, a.Name; keyID == "" {
+		record.Person = protocol.ServiceAccountLogPrefix + a.ID
+		record.Name = a.Name
+		if keyID == "" {
 			var scopes []string
 			for _, scope := range a.Scopes {
 				scopes = append(scopes, string(scope))

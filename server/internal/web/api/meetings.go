@@ -67,14 +67,17 @@ func (h *MeetingHandler) addPINGuessingAlerts(alerts *protocol.MaintenanceAlerts
 
 func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error) {
 	out := protocol.Meetings{Meetings: h.Registry.Meetings(r.Caller.ID()), SubmissionRequests: h.Registry.SubmissionRequests(r.Caller.ID()), Epoch: h.Registry.Epoch().Name()}
-	out.Bookings, out.UnitInvitations = h.Registry.Bookings(r.Caller.ID()), h.Registry.UnansweredUnitInvitations(r.Caller.ID())
-	out.Received, out.ClockInDoubt = h.Registry.Received(r.Caller.ID()), h.Registry.Clock().IsInDoubt()
+	out.Bookings = h.Registry.Bookings(r.Caller.ID())
+	out.UnitInvitations = h.Registry.UnansweredUnitInvitations(r.Caller.ID())
+	out.Received = h.Registry.Received(r.Caller.ID())
+	out.ClockInDoubt = h.Registry.Clock().IsInDoubt()
 	out.RestoredTo = h.Restore.RecentBackupAt(h.Registry.Now())
 	out.ExportRequests, _ = h.Approvals.CountWaiting(r.Context(), r.Caller.Person) // the list matters more than this count
 	out.NonMeetings = append(h.Registry.List(r.Caller.ID(), meeting.ForOpinions), h.Registry.Shelves(r.Caller.ID())...)
 	out.Recalled = h.Confidential.RecalledFiles(r.Caller.ID(), r.Caller.Session.Device.ID)
 	if h.Directory != nil {
-		out.OtherRooms, out.RoomRequests = h.Directory.RemoteMeetings(r.Caller.Person.ID), h.Directory.RequestsFor(r.Caller.Person.ID)
+		out.OtherRooms = h.Directory.RemoteMeetings(r.Caller.Person.ID)
+		out.RoomRequests = h.Directory.RequestsFor(r.Caller.Person.ID)
 	}
 	if r.Caller.Person.IsSecretary() {
 		out.TakeoverCandidates = h.Registry.TakeoverCandidates(r.Caller.ID())
@@ -86,7 +89,8 @@ func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error
 		}
 		if count, _ := h.Mail.HeldCount(r.Context()); count > 0 { // the list matters more than this count
 			alerts := *cmp.Or(out.Maintenance, &protocol.MaintenanceAlerts{})
-			alerts.HeldMail, out.Maintenance = protocol.HeldMail{Count: count, BackupAt: h.Restore.BackupAt()}, &alerts
+			out.Maintenance = &alerts
+			alerts.HeldMail = protocol.HeldMail{Count: count, BackupAt: h.Restore.BackupAt()}
 		}
 	}
 	if r.Caller.Person.Admin || r.Caller.Person.IsAuditor() {
@@ -94,11 +98,13 @@ func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error
 	}
 	if r.Caller.Person.IsAuditor() && h.AuditLog.HasUnreadAlert(r.Caller.ID()) {
 		alerts := *cmp.Or(out.Maintenance, &protocol.MaintenanceAlerts{})
-		alerts.AuditAlert, out.Maintenance = true, &alerts
+		out.Maintenance = &alerts
+		alerts.AuditAlert = true
 	}
 	if problem := h.clockProblemFor(r.Caller.Person, out.Meetings); problem != "" {
 		alerts := *cmp.Or(out.Maintenance, &protocol.MaintenanceAlerts{})
-		alerts.Clock, out.Maintenance = problem, &alerts
+		out.Maintenance = &alerts
+		alerts.Clock = problem
 	}
 	return out, nil
 }

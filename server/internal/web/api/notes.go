@@ -82,7 +82,8 @@ func (h *DocumentHandler) exportNoteSummary(r httpx.Request) error {
 }
 
 func (h *DocumentHandler) collectNotes(ctx context.Context, r httpx.Request) (out notespdf.Summary, err error) {
-	id, person := r.PathValue("meeting"), r.Caller.ID()
+	id := r.PathValue("meeting")
+	person := r.Caller.ID()
 	if _, ok, err := h.Registry.VisibleState(ctx, person, id); err != nil || !ok {
 		return out, cmp.Or(err, error(httpx.ErrNotFound))
 	}

@@ -61,7 +61,8 @@ func (h *OfficialHandler) findOfficial(ctx context.Context, caller httpx.Caller,
 	if ref == meeting.AnswerRef && state.Purpose == meeting.ForOpinions && state.MaySeeMeeting(who) {
 		return officialRequest{meetingID, ref, state.AnswerDocument(who), official.Viewer{Person: who}, state}, nil
 	}
-	viewer, canExist := state.OfficialViewer(who, ref), !state.Purpose.IsShelf() && (ref.IsAdded() || slices.Contains(state.OfficialRefs(), ref))
+	viewer := state.OfficialViewer(who, ref)
+	canExist := !state.Purpose.IsShelf() && (ref.IsAdded() || slices.Contains(state.OfficialRefs(), ref))
 	if !state.MaySeeMeeting(who) && viewer.Person == "" || !canExist || ref.Item != "" && !state.MaySeeItem(who, ref.Item) {
 		return officialRequest{}, httpx.ErrNotFound
 	}
@@ -74,7 +75,8 @@ func (h *OfficialHandler) serveOfficialStatus(r httpx.Request) (out protocol.Off
 	if err != nil {
 		return out, err
 	}
-	now, latest := h.Registry.Now(), o.document.Latest()
+	now := h.Registry.Now()
+	latest := o.document.Latest()
 	out = protocol.OfficialStatus{Document: o.document, Step: o.state.NextOfficialStep(r.Caller.Person.ID, o.ref, now),
 		Remarks: o.state.OfficialRemarks(r.Caller.Person.ID, o.ref), Mail: o.viewer.IsSecretary && h.canMail(o)}
 	if !o.state.MaySeeMeeting(r.Caller.Person.ID) {
@@ -127,7 +129,9 @@ func officialStep[T any](h *OfficialHandler, role meeting.Role, do func(httpx.Re
 }
 
 func (h *OfficialHandler) configureOfficial(r httpx.Request, o officialRequest, body protocol.ConfigureOfficial) (err error) {
-	switch source, old := &body.Settings.Source, o.document.Settings.Source; source.Hash {
+	source := &body.Settings.Source
+	old := o.document.Settings.Source
+	switch source.Hash {
 	case "":
 		*source = official.File{}
 	case old.Hash:
@@ -180,7 +184,8 @@ func (h *OfficialHandler) approveOfficial(r httpx.Request, o officialRequest, bo
 }
 
 func (h *OfficialHandler) numberOfficial(r httpx.Request, o officialRequest, body protocol.NumberOfficial) error {
-	if version, _ := o.document.Version(body.Version); body.LastSerial.Year != 0 && o.viewer.IsSecretary && version.State == official.Approved {
+	version, _ := o.document.Version(body.Version)
+	if body.LastSerial.Year != 0 && o.viewer.IsSecretary && version.State == official.Approved {
 		if err := h.saveLastSerial(r, version.Issuing.Issuer, o.ref.Type, body.LastSerial); err != nil {
 			return err
 		}
@@ -264,7 +269,8 @@ func (h *OfficialHandler) serveNumberRegister(r httpx.Request) (out protocol.Num
 	if !h.Registry.MayPrepareMeetings(r.Caller.ID()) {
 		return out, httpx.ErrNotAllowed
 	}
-	year, kind := h.Registry.Now().In(workday.VietnamTimeZone).Year(), official.Kind(r.Query("kind"))
+	year := h.Registry.Now().In(workday.VietnamTimeZone).Year()
+	kind := official.Kind(r.Query("kind"))
 	if param := r.Query("year"); param == protocol.AllYears {
 		year = 0
 	} else if param != "" {
@@ -273,7 +279,8 @@ func (h *OfficialHandler) serveNumberRegister(r httpx.Request) (out protocol.Num
 			return out, httpx.NewBadRequestError("year")
 		}
 	}
-	takesPart, seesDrafts := map[string]bool{}, map[string]bool{}
+	takesPart := map[string]bool{}
+	seesDrafts := map[string]bool{}
 	for _, m := range h.Registry.List(r.Caller.ID(), meeting.ForMeeting, meeting.ForOpinions) {
 		takesPart[m.ID] = true
 		seesDrafts[m.ID] = slices.Contains(m.Roles, string(meeting.Secretary)) || slices.Contains(m.Roles, string(meeting.Chair))
@@ -284,7 +291,11 @@ func (h *OfficialHandler) serveNumberRegister(r httpx.Request) (out protocol.Num
 			continue
 		}
 		if !takesPart[e.Meeting] {
-			e.Meeting, e.Title, e.Item, e.Key, e.Version = "", "", "", "", 0
+			e.Meeting = ""
+			e.Title = ""
+			e.Item = ""
+			e.Key = ""
+			e.Version = 0
 		}
 		if !seesDrafts[e.Meeting] {
 			e.Subject = ""

@@ -107,7 +107,8 @@ type requestedDraft struct {
 // file describes the file for the edited version of the document, in which the secretary may have typed the number.
 func (d requestedDraft) file(edited decree30.Document) protocol.FileNameParts {
 	out := protocol.FileNameParts{Kind: string(d.ref.Type), Number: edited.Head.Number, Date: edited.Created}
-	if out.Part = protocol.OfficialFilePart(d.meetingState, d.ref); out.Part == "" && edited.Head.Draft {
+	out.Part = protocol.OfficialFilePart(d.meetingState, d.ref)
+	if out.Part == "" && edited.Head.Draft {
 		out.Part = "dự thảo"
 	}
 	return out
@@ -145,7 +146,9 @@ func (h *OfficialHandler) loadDraft(r httpx.Request, ref meeting.OfficialRef) (o
 	if out.data, err = h.loadMeetingData(r); err != nil {
 		return out, err
 	}
-	out.data.Item, out.data.Issuing, out.data.IsForApproval = ref.Item, h.issuingOf(state, issued), true
+	out.data.Item = ref.Item
+	out.data.Issuing = h.issuingOf(state, issued)
+	out.data.IsForApproval = true
 	if ref.Type == official.Notice { // what happens to a task after the approval does not change the notice
 		approved := state.OfficialDocument(ref).Latest().Approved.At
 		if out.data.Tasks, err = h.Registry.Tasks().AssignedAtMeeting(r.Context(), r.PathValue("meeting"), approved); err != nil {
@@ -243,7 +246,8 @@ func (h *OfficialHandler) listTemplates(r httpx.Request) (out protocol.OfficialT
 	if err != nil {
 		return out, err
 	}
-	out, people := protocol.OfficialTemplates{Templates: []protocol.OfficialTemplate{}}, h.Registry.Roster().State().People
+	out = protocol.OfficialTemplates{Templates: []protocol.OfficialTemplate{}}
+	people := h.Registry.Roster().State().People
 	for _, f := range templates {
 		out.Templates = append(out.Templates, protocol.OfficialTemplate{ReportKind: strings.TrimPrefix(f.Name, templateKeyPrefix), Name: f.Title, UploadedAt: f.At, UploaderName: people[roster.PersonID(f.By)].Name})
 	}
@@ -333,7 +337,8 @@ func (h *OfficialHandler) meetingStateFromMainStream(r httpx.Request, id string)
 	}
 	for _, v := range views {
 		if v.Stream == protocol.MeetingStream(id) {
-			if state, err := (meeting.State{}).Restore(meeting.MeetingStream(), v.Snapshot); err != nil || state.Purpose == meeting.ForMeeting {
+			state, err := (meeting.State{}).Restore(meeting.MeetingStream(), v.Snapshot)
+			if err != nil || state.Purpose == meeting.ForMeeting {
 				return state, err
 			}
 		}

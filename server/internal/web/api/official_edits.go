@@ -81,11 +81,16 @@ func (h *OfficialHandler) serveDraftText(r httpx.Request) (out protocol.Official
 
 func (h *OfficialHandler) buildDraftText(doc requestedDraft, edits passageEdits, caller httpx.Caller) protocol.OfficialText {
 	out := protocol.OfficialText{Passages: []protocol.Passage{}, MayEdit: doc.canEdit(caller) && !doc.isFrozen()}
-	people, remaining := h.Registry.Roster().State().People, maps.Clone(edits)
+	people := h.Registry.Roster().State().People
+	remaining := maps.Clone(edits)
 	addPassage := func(id string, style decree30.PassageKind, source string) {
 		p := protocol.Passage{ID: id, Style: string(style), Text: source, CanAppend: style.InBody() && !strings.HasSuffix(id, protocol.AppendedPassageID(""))}
 		if edit, changed := remaining[id]; changed {
-			p.Text, p.GeneratedText, p.SourceChanged, p.At, p.By = edit.Text, source, edit.OriginalGeneratedText != source, edit.EditedAt, people[roster.PersonID(edit.EditedBy)].Name
+			p.Text = edit.Text
+			p.GeneratedText = source
+			p.SourceChanged = edit.OriginalGeneratedText != source
+			p.At = edit.EditedAt
+			p.By = people[roster.PersonID(edit.EditedBy)].Name
 			delete(remaining, id)
 		}
 		p.ETag = passageETag(p.Text, source)
@@ -162,7 +167,8 @@ func (h *OfficialHandler) applyEdit(doc requestedDraft, edits passageEdits, call
 	if !ok {
 		return nil, httpx.NewBadRequestError("text")
 	}
-	next, old := maps.Clone(edits), edits[change.ID]
+	next := maps.Clone(edits)
+	old := edits[change.ID]
 	p, found := h.buildDraftText(doc, edits, caller).Passage(change.ID)
 	source := p.Text
 	if !p.At.IsZero() {
@@ -234,7 +240,8 @@ func (e passageEdits) moveToCurrentPassages(passages []decree30.Passage) passage
 	for _, p := range passages {
 		textByID[p.ID] = p.Text
 	}
-	out, displaced := passageEdits{}, []string{}
+	out := passageEdits{}
+	displaced := []string{}
 	for _, id := range slices.Sorted(maps.Keys(e)) {
 		if e[id].OriginalGeneratedText == textByID[id] {
 			out[id] = e[id]
@@ -245,7 +252,8 @@ func (e passageEdits) moveToCurrentPassages(passages []decree30.Passage) passage
 	for _, id := range displaced {
 		newID := id
 		for _, p := range passages {
-			if _, taken := out[p.ID]; !taken && p.Text == e[id].OriginalGeneratedText && sectionOfPassageID(p.ID) == sectionOfPassageID(id) {
+			_, taken := out[p.ID]
+			if !taken && p.Text == e[id].OriginalGeneratedText && sectionOfPassageID(p.ID) == sectionOfPassageID(id) {
 				newID = p.ID
 				break
 			}

@@ -46,7 +46,8 @@ func (h *OfficialHandler) keepValidationData(r httpx.Request, o officialRequest,
 	if !version.HasTimestampedSignature() {
 		return
 	}
-	x, v := h.newExtender(nil), meeting.OfficialVersion{Ref: o.ref, Version: version}
+	x := h.newExtender(nil)
+	v := meeting.OfficialVersion{Ref: o.ref, Version: version}
 	x.Offline = true
 	if _, _, err := h.extendOfficial(context.WithoutCancel(r.Context()), x, o.meetingID, o.viewer.Person, v); err != nil {
 		slog.Error("cannot add validation data to an issued document", "meeting", o.meetingID, "err", err)
@@ -102,7 +103,8 @@ func (h *OfficialHandler) extendOfficial(ctx context.Context, x *signing.Extende
 	if err != nil {
 		return file, result, err
 	}
-	cmd.File, cmd.Timestamp = official.File{Hash: stored.Hash, Pages: stored.Info.PageCount(), Bytes: stored.SizeBytes}, result.Timestamp
+	cmd.File = official.File{Hash: stored.Hash, Pages: stored.Info.PageCount(), Bytes: stored.SizeBytes}
+	cmd.Timestamp = result.Timestamp
 	cmd.Complete = result.Complete
 	return cmd.File, result, h.Registry.ExecuteTrusted(ctx, meetingID, by, cmd)
 }

@@ -146,7 +146,8 @@ func (h *OfficialHandler) storeWithOverlays(ctx context.Context, hash string, ov
 // addDraftFacts adds the data that is needed to finish a text. An unreadable file has no blanks; submitting it reports the error.
 func (h *OfficialHandler) addDraftFacts(r httpx.Request, o officialRequest, status *protocol.OfficialStatus) error {
 	templates, err := h.KV.List(r.Context(), templateKeyPrefix+string(o.ref.Type))
-	if status.HasTemplate = len(templates) > 0; err == nil && o.ref == (meeting.OfficialRef{Type: official.Notice}) {
+	status.HasTemplate = len(templates) > 0
+	if err == nil && o.ref == (meeting.OfficialRef{Type: official.Notice}) {
 		status.OmittedAssignees, err = h.omittedAssignees(r.Context(), o)
 	}
 	if err == nil {
@@ -158,7 +159,8 @@ func (h *OfficialHandler) addDraftFacts(r httpx.Request, o officialRequest, stat
 	if t, err := h.buildOfficialText(r, o); err == nil {
 		if own, err := h.readOwnText(r.Context(), t, t.source.Hash); err == nil {
 			source, err := h.Documents.Document(r.Context(), t.source.Hash)
-			status.Blanks, status.Source = own.Blanks(), describeUpload(source.Hash, source.SizeBytes, source.Info)
+			status.Blanks = own.Blanks()
+			status.Source = describeUpload(source.Hash, source.SizeBytes, source.Info)
 			return err
 		}
 	}

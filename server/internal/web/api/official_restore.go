@@ -15,7 +15,8 @@ import (
 
 // addSerials adds the next number to a secretary's status, and the question after a restore or its answer.
 func (h *OfficialHandler) addSerials(r httpx.Request, o officialRequest, now time.Time, out *protocol.OfficialStatus) {
-	issuer, year := h.issuingOf(o.state, o.ref).Issuer, now.In(workday.VietnamTimeZone).Year()
+	issuer := h.issuingOf(o.state, o.ref).Issuer
+	year := now.In(workday.VietnamTimeZone).Year()
 	out.NextSerial = h.Registry.NextSerial(issuer, o.ref.Type, year)
 	out.UnknownSerialYear = h.unknownSerialYear(issuer, o.ref.Type, now, cmp.Or(o.state.EarliestOfficialDate(o.ref, o.document.Latest()), now))
 	stated, _ := h.Restore.LastSerial(issuer, o.ref.Type, year)

@@ -47,7 +47,8 @@ func (h *OfficialHandler) buildOfficialText(r httpx.Request, o officialRequest) 
 	if err != nil {
 		return out, err
 	}
-	out.data, out.history = draft.data, draft.meetingState.OfficialDocument(o.ref)
+	out.data = draft.data
+	out.history = draft.meetingState.OfficialDocument(o.ref)
 	out.Document = draft.data.ForApproval(draft.WithEdits(edits.textByPassageID()), out.history)
 	_, adopted, _ := draft.meetingState.AdoptedText(o.ref)
 	out.adopted = official.File{Hash: adopted.Hash, Pages: adopted.Pages, Bytes: adopted.Bytes}

@@ -31,7 +31,8 @@ func (h *DocumentHandler) servePageText(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
-	body, header := text.Gzip, r.Writer.Header()
+	body := text.Gzip
+	header := r.Writer.Header()
 	if acceptsGzip(r) {
 		header.Set("Content-Encoding", "gzip")
 	} else if body, err = text.JSON(); err != nil {
@@ -57,7 +58,8 @@ func (h *DocumentHandler) serveTextRun(r httpx.Request) error {
 		} else if err != nil {
 			return err
 		}
-		body, isFinal = text.AppendTo(body), isFinal && !text.Pending
+		body = text.AppendTo(body)
+		isFinal = isFinal && !text.Pending
 	}
 	sendText(r, "application/octet-stream", body, isFinal)
 	return nil
@@ -65,7 +67,8 @@ func (h *DocumentHandler) serveTextRun(r httpx.Request) error {
 
 // compressedText returns the text of a page. The caller has authorised the request.
 func (h *DocumentHandler) compressedText(ctx context.Context, key pageKey) (out textrun.Page, err error) {
-	if out.Gzip = h.compressedTexts.get(key); out.Gzip != nil {
+	out.Gzip = h.compressedTexts.get(key)
+	if out.Gzip != nil {
 		return out, nil
 	}
 	found, err := h.Documents.Text(ctx, key.hash, key.page)
@@ -128,7 +131,8 @@ func (c *compressedTextCache) put(key pageKey, body []byte) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.bodies == nil || c.bytes+len(body) > maxCompressedTextBytes {
-		c.bodies, c.bytes = map[pageKey][]byte{}, 0
+		c.bodies = map[pageKey][]byte{}
+		c.bytes = 0
 	}
 	c.bytes += len(body) - len(c.bodies[key])
 	c.bodies[key] = body

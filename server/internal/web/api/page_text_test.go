@@ -11,7 +11,8 @@ func TestCompressedTextCacheIsBounded(t *testing.T) {
 	if c.get(pageKey{"a", 1}) == nil || c.get(pageKey{"b", 1}) != nil {
 		t.Error("a text that fits is missing, or is returned for another document")
 	}
-	if c.put(pageKey{"a", 3}, body); c.get(pageKey{"a", 1}) != nil || c.get(pageKey{"a", 3}) == nil {
+	c.put(pageKey{"a", 3}, body)
+	if c.get(pageKey{"a", 1}) != nil || c.get(pageKey{"a", 3}) == nil {
 		t.Error("the cache exceeds its limit, or lacks the newest text")
 	}
 }

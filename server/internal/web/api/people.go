@@ -62,7 +62,8 @@ func (h *PeopleHandler) addPerson(r httpx.Request, body protocol.CreatePersonReq
 	if body.Contact, err = body.Contact.Normalize(); err != nil {
 		return out, err
 	}
-	state, add := h.Registry.Roster().State(), roster.SetPerson{Person: body.Person, Positions: body.Positions}
+	state := h.Registry.Roster().State()
+	add := roster.SetPerson{Person: body.Person, Positions: body.Positions}
 	events, err := roster.Decide(state, h.rosterActor(r.Caller), add)
 	if err == nil {
 		err = h.checkAccountProtection(r, body.Person.ID)
@@ -95,7 +96,8 @@ func (h *PeopleHandler) completeRetriedAddition(r httpx.Request, body protocol.C
 	if !r.Caller.Person.IsAdmin() {
 		contacts, err := h.Mail.Store.Contacts(r.Context())
 		details, detailsErr := h.Accounts.Details(r.Context(), body.Person.ID)
-		if err = errors.Join(err, detailsErr); err != nil || contacts[body.Person.ID] != (roster.Contact{}) || !details.LastUsedAt.IsZero() {
+		err = errors.Join(err, detailsErr)
+		if err != nil || contacts[body.Person.ID] != (roster.Contact{}) || !details.LastUsedAt.IsZero() {
 			return err
 		}
 	}
@@ -119,7 +121,9 @@ func (h *PeopleHandler) setPerson(r httpx.Request, body roster.Person) (out rost
 	if err := h.checkAccountProtection(r, body.ID); err != nil {
 		return out, err
 	}
-	existing.Order, existing.Admin, existing.Roles = body.Order, body.Admin, body.Roles // these are local to each room
+	existing.Order = body.Order
+	existing.Admin = body.Admin
+	existing.Roles = body.Roles // these are local to each room
 	if existing != body {
 		if err := h.Accounts.RequireHomeRoom(r.Context(), body.ID); err != nil {
 			return out, err

@@ -101,7 +101,8 @@ func (p *peopleCache) get(state *roster.State, day org.Date) (precompressedRespo
 	if p.precompressedResponseEnd, err = precompressResponseEnd(append(list, '}')); err != nil {
 		return precompressedResponseEnd{}, err
 	}
-	p.state, p.day = state, day
+	p.state = state
+	p.day = day
 	p.buildCount++
 	return p.precompressedResponseEnd, nil
 }
@@ -114,7 +115,8 @@ func (h *RoomHandler) serveRoomInfo(r httpx.Request) error {
 		Profile: state.Profile, Identity: h.Identity.Method(),
 	}
 	if !h.Auth.MaySeeNames(r.Request, r.Header.Get(protocol.DeviceKeyHeader)) {
-		info.NamesHidden, info.People = true, []roster.Person{}
+		info.NamesHidden = true
+		info.People = []roster.Person{}
 		r.WriteJSON(http.StatusOK, info)
 		return nil
 	}

@@ -48,7 +48,8 @@ func TestAcceptsGzip(t *testing.T) {
 
 // The people list is sorted and compressed once for all clients, and again only when it changes.
 func TestPeopleListIsCompressedOnce(t *testing.T) {
-	session, two := &roster.State{People: map[roster.PersonID]roster.Person{}}, &roster.State{}
+	session := &roster.State{People: map[roster.PersonID]roster.Person{}}
+	two := &roster.State{}
 	for i := range 500 {
 		id := roster.PersonID(fmt.Sprint("p", i))
 		session.People[id] = roster.Person{ID: id, Name: fmt.Sprint("Nguyễn Văn ", i), Position: "Phó Giám đốc Sở"}

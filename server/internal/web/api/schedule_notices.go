@@ -67,7 +67,8 @@ func scheduleChangeID(meetingID string, s meeting.State) string {
 }
 
 func (a *scheduleAnnouncer) announceChange(ctx context.Context, meetingID string) error {
-	h, key := a.handler, scheduleNoticeKeyPrefix+meetingID
+	h := a.handler
+	key := scheduleNoticeKeyPrefix + meetingID
 	state, err := h.Registry.UnfilteredState(ctx, meetingID)
 	if err != nil || scheduleChangeID(meetingID, state) == "" {
 		return err
@@ -123,7 +124,8 @@ func (a *scheduleAnnouncer) dropOutdatedEmails(ctx context.Context, inv invitati
 		}
 		switch changes[0] {
 		case protocol.ChangedCancelled, protocol.ChangedTime, protocol.ChangedPlace:
-			p.LastDelivery.State, p.LastDelivery.At = mailqueue.Replaced, inv.At
+			p.LastDelivery.State = mailqueue.Replaced
+			p.LastDelivery.At = inv.At
 			if err := a.handler.Mail.Store.SaveOutcome(ctx, p.LastDelivery); err != nil {
 				return err
 			}

@@ -84,7 +84,8 @@ func (h *DocumentHandler) isConfidential(f engine.ReadableFile) bool {
 // addHits adds the hits from the given offset on, and sets out.Next when the response is full. It adds only exact
 // matches below firstNearMissOffset, and only near misses from there on.
 func (h *DocumentHandler) addHits(ctx context.Context, out *protocol.SearchResponse, files []engine.ReadableFile, q text.Query, offset int) error {
-	near, skip := offset >= firstNearMissOffset, offset
+	near := offset >= firstNearMissOffset
+	skip := offset
 	if near {
 		skip -= firstNearMissOffset
 	}
@@ -161,7 +162,8 @@ func (h *DocumentHandler) listUnsearchableDocuments(r httpx.Request, files []eng
 			continue
 		}
 		c, ok := coverage[file.Hash]
-		scanned, unread := c.BlankPages, max(c.TotalPages-c.ExtractedPages, 0)
+		scanned := c.BlankPages
+		unread := max(c.TotalPages-c.ExtractedPages, 0)
 		if h.Documents.IsRecognizing(file.Hash) {
 			unread += c.PendingScans
 		} else {
@@ -238,7 +240,9 @@ func (h *DocumentHandler) findMeetings(ctx context.Context, person string, q tex
 		f := foundMeeting{SearchableMeeting: m, textHits: append(m.FindText(q, protocol.MaxMeetingHits), m.FindOwn(author, q, protocol.MaxMeetingHits)...)}
 		for _, d := range m.Documents() {
 			if n := pagesByHash[d.Hash]; n > 0 && !h.isConfidential(d) {
-				f.files, f.pages, f.exactPages = append(f.files, d), f.pages+n, f.exactPages+exactPagesByHash[d.Hash]
+				f.files = append(f.files, d)
+				f.pages = f.pages + n
+				f.exactPages = f.exactPages + exactPagesByHash[d.Hash]
 			}
 		}
 		switch {
@@ -254,7 +258,8 @@ func (h *DocumentHandler) findMeetings(ctx context.Context, person string, q tex
 
 // parseSearchQuery parses the phrase, filter and offset of a search.
 func parseSearchQuery(params url.Values) (q text.Query, filter engine.MeetingFilter, offset int, err error) {
-	filter.Kind, filter.WithShelves = params.Get("kind"), params.Get("library") == "1"
+	filter.Kind = params.Get("kind")
+	filter.WithShelves = params.Get("library") == "1"
 	hasCriteria := filter.Kind != ""
 	for name, phrase := range map[string]*text.Query{"q": &q, "unit": &filter.Unit} {
 		if value := params.Get(name); value != "" {
@@ -286,7 +291,10 @@ func (h *DocumentHandler) firstMatchingPages(r httpx.Request, m foundMeeting, q 
 		return h.Documents.Search(r.Context(), hashesOf(m.files), q, 0, func(hash string, page int, pageText document.Text) bool {
 			if best := pageText.PageText(page).Find(q, 1); len(best) > 0 && best[0].Near == near {
 				hit := m.SearchHitForPage(fileWithHash(m.files, hash), page)
-				hit.Before, hit.Match, hit.After, hit.Near = best[0].Before, best[0].Match, best[0].After, near
+				hit.Before = best[0].Before
+				hit.Match = best[0].Match
+				hit.After = best[0].After
+				hit.Near = near
 				hits = append(hits, hit)
 				h.Audit.RecordExcerpt(r.Request, audittrail.File{Meeting: m.Summary.ID, Item: hit.Item, Hash: hash})
 			}

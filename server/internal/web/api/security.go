@@ -48,7 +48,8 @@ func (h *SecurityHandler) serveSecurity(r httpx.Request) (protocol.Security, err
 // setProfile changes the security profile. The caller must already have signed in as the new profile requires, so the
 // change cannot lock the caller out.
 func (h *SecurityHandler) setProfile(r httpx.Request, body roster.SetProfile) (out protocol.Security, err error) {
-	state, actor := h.Registry.Roster().State(), roster.Actor{Person: r.Caller.Person.ID}
+	state := h.Registry.Roster().State()
+	actor := roster.Actor{Person: r.Caller.Person.ID}
 	events, err := roster.Decide(state, actor, body)
 	if err != nil {
 		return out, err
@@ -56,7 +57,8 @@ func (h *SecurityHandler) setProfile(r httpx.Request, body roster.SetProfile) (o
 	if len(events) == 0 {
 		return h.serveSecurity(r)
 	}
-	old, next := state.Profile.Policy(), body.Profile.Policy()
+	old := state.Profile.Policy()
+	next := body.Profile.Policy()
 	if h.Registry.HasActiveSitting() && next.AdminSecondFactor {
 		return out, httpx.NewError(http.StatusConflict, protocol.CodeSittingInProgress, "")
 	}
@@ -219,7 +221,8 @@ func serviceAccountEntry(a protocol.ServiceAccount) protocol.AccountEntry {
 		if key.LastUsed.After(entry.LastUsed) {
 			entry.LastUsed = key.LastUsed
 		}
-		entry.SecretChanged, entry.Locked = key.Created, entry.Locked && !key.Revoked.IsZero()
+		entry.SecretChanged = key.Created
+		entry.Locked = entry.Locked && !key.Revoked.IsZero()
 	}
 	return entry
 }

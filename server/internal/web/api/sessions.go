@@ -37,7 +37,8 @@ func (h *PeopleHandler) signIn(r httpx.Request, body protocol.SignInRequest) (ou
 	if err != nil {
 		return out, err
 	}
-	token, session := caller.Token, caller.Session
+	token := caller.Token
+	session := caller.Session
 	if r.Header.Get(httpx.CookieRequestHeader) != "" {
 		httpx.SetCookieOfSession(r.Writer, r.Request, caller)
 		token = "" // keep the token away from scripts
@@ -95,7 +96,8 @@ func (h *PeopleHandler) ReportPINGuessing(person roster.PersonID) {
 	} else {
 		h.Log.Warn("many wrong PINs for one account; somebody may be guessing, see the sign-in log", "person", name)
 	}
-	if err := h.AuditLog.RecordSignIn(ctx, protocol.SignInRecord{What: protocol.PINGuessingDetected, Person: string(person), Name: name}, ""); err != nil {
+	err := h.AuditLog.RecordSignIn(ctx, protocol.SignInRecord{What: protocol.PINGuessingDetected, Person: string(person), Name: name}, "")
+	if err != nil {
 		h.Log.Error("cannot write a guessing alert to the sign-in log", "err", err)
 	}
 	h.Registry.NotifyListChanged()

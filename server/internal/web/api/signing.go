@@ -114,7 +114,8 @@ var placeholderFile = official.File{Hash: strings.Repeat("0", 2*sha256.Size), Pa
 
 // checkCommand returns the refusal that the meeting would give if a file with these signatures were appended now.
 func (h *SigningHandler) checkCommand(o officialRequest, cmd meeting.SignOfficial) error {
-	cmd.OfficialRef, cmd.File = o.ref, placeholderFile
+	cmd.OfficialRef = o.ref
+	cmd.File = placeholderFile
 	actor := meeting.Actor{Person: o.viewer.Person, IsServer: true, Roster: h.Official.Registry.Roster().State()}
 	_, err := meeting.Decide(o.state, actor, cmd, h.Official.Registry.Now())
 	return reportChangeAsOutdated(err)
@@ -207,8 +208,10 @@ func (h *SigningHandler) record(ctx context.Context, o officialRequest, a *signi
 func (h *SigningHandler) checkTrust(ctx context.Context, added []signature.Added) error {
 	for i := range added {
 		current := added[i].Signature
-		current.SignedAt, current.Timestamps = h.Official.Now(), nil
-		if h.Official.Documents.CheckTrust(ctx, &current); !current.Trusted && !current.RevokedAt.IsZero() {
+		current.SignedAt = h.Official.Now()
+		current.Timestamps = nil
+		h.Official.Documents.CheckTrust(ctx, &current)
+		if !current.Trusted && !current.RevokedAt.IsZero() {
 			return httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeCertificateRevoked, "")
 		}
 		h.Official.Documents.CheckTrust(ctx, &added[i].Signature) // for its timestamp

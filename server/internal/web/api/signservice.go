@@ -37,14 +37,17 @@ func (h *SigningHandler) createSignServiceURLs(r httpx.Request) (out protocol.Si
 	if err != nil {
 		return out, err
 	}
-	a.downloadToken, a.uploadToken, a.sessionToken = rand.Text(), rand.Text(), r.Caller.Token
+	a.downloadToken = rand.Text()
+	a.uploadToken = rand.Text()
+	a.sessionToken = r.Caller.Token
 	h.saveAttempt(r.Caller.Person.ID, a)
 	out = protocol.SignServiceURLs{
 		Download: protocol.SignServiceDownload.At(a.downloadToken, a.signServiceFileName()).Path,
 		Upload:   protocol.SignServiceUpload.At(a.uploadToken).Path,
 	}
 	if a.Role == official.Seal {
-		out.Number, out.Date = a.number.Text(""), a.number.Date
+		out.Number = a.number.Text("")
+		out.Date = a.number.Date
 	}
 	return out, nil
 }

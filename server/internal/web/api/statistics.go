@@ -34,7 +34,8 @@ func (h *StatisticsHandler) serveStatistics(r httpx.Request) (protocol.Statistic
 
 // serveDraft sends the statistics as a workbook, or as an official report in PDF or DOCX.
 func (h *StatisticsHandler) serveDraft(r httpx.Request) error {
-	format, query := r.Query("format"), parseStatisticsQuery(r)
+	format := r.Query("format")
+	query := parseStatisticsQuery(r)
 	if format != "xlsx" && format != "pdf" && format != "docx" {
 		return httpx.NewBadRequestError("format")
 	}

@@ -61,7 +61,8 @@ func (h *TaskHandler) serveTaskStats(r httpx.Request) (out protocol.TaskStats, e
 
 // listMeetingTasks returns only the fields that the export of tasks also has.
 func (h *TaskHandler) listMeetingTasks(r httpx.Request) (protocol.MeetingTasks, error) {
-	me, out := r.Caller.Person.ID, []task.Task{}
+	me := r.Caller.Person.ID
+	out := []task.Task{}
 	tasks, err := h.Registry.Tasks().ListForBoard(r.Context(), me, engine.TaskQuery{MeetingID: r.Query("meeting"), IncludeFinished: true})
 	for _, t := range tasks {
 		if t.Parent == "" && !t.Involves(me) {
@@ -131,7 +132,8 @@ func (h *TaskHandler) serveCalendarFeed(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
-	if _, inRoster := state.People[person]; !inRoster || state.Locked[person] || key == "" || subtle.ConstantTimeCompare([]byte(key), []byte(r.PathValue("key"))) != 1 {
+	_, inRoster := state.People[person]
+	if !inRoster || state.Locked[person] || key == "" || subtle.ConstantTimeCompare([]byte(key), []byte(r.PathValue("key"))) != 1 {
 		return httpx.ErrNotFound
 	}
 	tasks, err := h.Registry.Tasks().ListForBoard(r.Context(), person, engine.TaskQuery{OnlyOwn: true})

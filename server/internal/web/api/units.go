@@ -50,7 +50,8 @@ func (h *PeopleHandler) rosterActor(caller httpx.Caller) roster.Actor {
 // checkAccountProtection refuses a unit's administrator an account that has rights in meetings. With its PIN or its
 // e-mail address, they could vote, approve or read in that person's name. The roster checks all other permissions.
 func (h *PeopleHandler) checkAccountProtection(r httpx.Request, person roster.PersonID) error {
-	room, actor := h.Registry.Roster().State(), h.rosterActor(r.Caller)
+	room := h.Registry.Roster().State()
+	actor := h.rosterActor(r.Caller)
 	if room.ScopeOf(actor).Everything || !room.MayManageAccount(actor, person) {
 		return nil
 	}
@@ -64,7 +65,8 @@ func (h *PeopleHandler) checkAccountProtection(r httpx.Request, person roster.Pe
 // checkPINReset checks that the caller may set another person's PIN. A unit's administrator may only issue the first one,
 // because with a later one they could read the person's notes and private shelf.
 func (h *PeopleHandler) checkPINReset(r httpx.Request, person roster.PersonID) error {
-	room, actor := h.Registry.Roster().State(), h.rosterActor(r.Caller)
+	room := h.Registry.Roster().State()
+	actor := h.rosterActor(r.Caller)
 	switch {
 	case !room.MayManageAccount(actor, person):
 		return httpx.ErrNotAllowed
@@ -86,7 +88,8 @@ func (h *PeopleHandler) changeOrg(r httpx.Request, change org.Change) error {
 
 // lockPerson locks or unlocks an account. Locking closes the person's connections.
 func (h *PeopleHandler) lockPerson(r httpx.Request, body protocol.AccountLock) error {
-	person, before := roster.PersonID(r.PathValue("person")), h.Registry.Roster().State()
+	person := roster.PersonID(r.PathValue("person"))
+	before := h.Registry.Roster().State()
 	if body.On {
 		if err := h.checkAccountProtection(r, person); err != nil {
 			return err
@@ -115,7 +118,8 @@ func (h *PeopleHandler) withOffice(r httpx.Request, use func(orgsheet.Office) er
 	}
 	defer ticket.Close()
 	office := orgsheet.Office{Roster: h.Registry.Roster().State()}
-	if office.Scope = office.Roster.ScopeOf(h.rosterActor(r.Caller)); r.Caller.Person.Admin {
+	office.Scope = office.Roster.ScopeOf(h.rosterActor(r.Caller))
+	if r.Caller.Person.Admin {
 		if office.Contacts, err = h.Mail.Store.Contacts(r.Context()); err != nil {
 			return err
 		}

@@ -51,7 +51,9 @@ func (h *DocumentHandler) upload(r httpx.Request) (out protocol.UploadResponse, 
 	h.recordUpload(r.Context(), d.Hash, d.Name)
 	stamp, isStampPending := h.Confidential.FindStamp(r.Context(), d.Hash)
 	out = describeUpload(d.Hash, d.SizeBytes, d.Info)
-	out.Name, out.SecrecyStamp, out.StampPending = d.Name, string(stamp), isStampPending
+	out.Name = d.Name
+	out.SecrecyStamp = string(stamp)
+	out.StampPending = isStampPending
 	if page, err := h.Documents.Text(r.Context(), d.Hash, 1); err == nil && stamp == "" && !isStampPending {
 		head := letterhead.Read(page.PageText(1))
 		out.Title, out.Kind = head.Title(), head.Kind
@@ -86,7 +88,8 @@ func (h *DocumentHandler) receiveUpload(r httpx.Request, body *uploadBody) (docu
 		return h.Documents.Upload(r.Context(), q.Get("name"), body)
 	}
 	offset, err := strconv.ParseInt(q.Get("from"), 10, 64)
-	size, sizeErr := int64(-1), error(nil)
+	size := int64(-1)
+	sizeErr := error(nil)
 	if q.Has("size") {
 		size, sizeErr = strconv.ParseInt(q.Get("size"), 10, 64)
 	}

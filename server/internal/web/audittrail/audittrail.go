@@ -50,7 +50,8 @@ func (t *Trail) FileEntry(ctx context.Context, action, person string, f File) au
 	if f.Task != "" {
 		e.Title, _, _ = t.Registry.Tasks().MayReadFile(ctx, person, task.ID(f.Task), f.Hash)
 	} else if name, ok, _ := t.Registry.MayReadFile(ctx, person, f.Meeting, f.Item, f.Hash); ok {
-		e.Title, e.Detail = name, t.Registry.MeetingTitle(ctx, f.Meeting)
+		e.Title = name
+		e.Detail = t.Registry.MeetingTitle(ctx, f.Meeting)
 	}
 	return e
 }
@@ -138,7 +139,8 @@ func (t *Trail) observe(r *http.Request, status int, header http.Header) {
 		return
 	}
 	file := File{r.PathValue("meeting"), r.PathValue("item"), r.PathValue("task"), r.PathValue("hash")}
-	disposition, isRead := header.Get("Content-Disposition"), r.Method == http.MethodGet
+	disposition := header.Get("Content-Disposition")
+	isRead := r.Method == http.MethodGet
 	isPrefetch := strings.HasPrefix(disposition, "inline") && r.URL.Query().Has(protocol.PrefetchParam)
 	switch {
 	case strings.HasPrefix(r.URL.Path, "/read/"): // see RecordOpened

@@ -165,7 +165,8 @@ func (a *Authenticator) LogSignOut(r *http.Request, caller Caller) {
 // SignIn signs a person in. The sign-in or the refusal is logged before the client gets its answer.
 func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Caller, error) {
 	result, err := a.signInUnderPolicy(r, &req)
-	token, session := result.Token, result.Session
+	token := result.Token
+	session := result.Session
 	var caller Caller
 	if err == nil {
 		if caller, err = a.callerFor(token, session); errors.Is(err, errSessionOfLockedAccount) {

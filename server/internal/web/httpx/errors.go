@@ -167,7 +167,8 @@ func mapAccountError(err error) *Error {
 		return NewError(http.StatusForbidden, step.Code, step.What)
 	case errors.As(err, &rateLimited):
 		p := NewError(http.StatusTooManyRequests, protocol.CodeTooManyAttempts, "")
-		if p.RetryAfter = RoundUpToSeconds(rateLimited.RetryAfter); rateLimited.SharedLimitReached {
+		p.RetryAfter = RoundUpToSeconds(rateLimited.RetryAfter)
+		if rateLimited.SharedLimitReached {
 			p.What = protocol.SignInBlocked
 		}
 		return p

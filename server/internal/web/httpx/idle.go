@@ -99,7 +99,8 @@ func (a *Authenticator) CheckIdleLock(ctx context.Context, c Caller) error {
 	if usual == 0 {
 		return nil
 	}
-	clock, cached := a.Registry.Clock(), a.idleLocks.get(c.Session.ID)
+	clock := a.Registry.Clock()
+	cached := a.idleLocks.get(c.Session.ID)
 	steady := clock.Steady()
 	now := a.Accounts.Now()
 	if cached.deadline.After(steady) {
@@ -118,7 +119,9 @@ func (a *Authenticator) CheckIdleLock(ctx context.Context, c Caller) error {
 	}
 	lock := a.idleLocks.update(c.Session.ID, steady, func(l *idleLock) {
 		if at := cmp.Or(stored.Deadline, c.Session.StartedAt.Add(usual)); !at.Equal(l.stored) {
-			if l.stored, l.keyDigest = at, cmp.Or(stored.KeyDigest, l.keyDigest); at.Sub(now) <= longest+roomclock.Tolerance { // else the clock was set back
+			l.stored = at
+			l.keyDigest = cmp.Or(stored.KeyDigest, l.keyDigest)
+			if at.Sub(now) <= longest+roomclock.Tolerance { // else the clock was set back
 				l.extendTo(steady.Add(at.Sub(now)))
 			}
 		}
@@ -140,7 +143,8 @@ func (a *Authenticator) PostponeIdleLock(ctx context.Context, c Caller, request 
 	if request.Seconds < 1 || len(request.Key) > protocol.MaxPINBytes {
 		return NewBadRequestError("body")
 	}
-	digest, err := account.DeviceKeyDigest(request.Key), a.CheckIdleLock(ctx, c)
+	digest := account.DeviceKeyDigest(request.Key)
+	err := a.CheckIdleLock(ctx, c)
 	hasKey := digest != "" && digest == a.idleLocks.get(c.Session.ID).keyDigest
 	if err != nil && (!errors.Is(err, ErrSessionLocked) || !hasKey) {
 		return err
@@ -161,7 +165,9 @@ func (a *Authenticator) extendIdleLock(ctx context.Context, c Caller, d time.Dur
 	if d == 0 {
 		return
 	}
-	clock, interval, mustSave := a.Registry.Clock(), idleSaveInterval, false
+	clock := a.Registry.Clock()
+	interval := idleSaveInterval
+	mustSave := false
 	if a.Registry.IsInSitting(c.ID()) {
 		interval = idleSaveIntervalSitting
 	}
@@ -170,8 +176,10 @@ func (a *Authenticator) extendIdleLock(ctx context.Context, c Caller, d time.Dur
 	lock := a.idleLocks.update(c.Session.ID, steady, func(l *idleLock) {
 		l.extendTo(steady.Add(d))
 		at := now.Add(l.deadline.Sub(steady))
-		if mustSave = keyDigest != "" && keyDigest != l.keyDigest || at.Sub(l.stored).Abs() >= interval; mustSave {
-			l.stored, l.keyDigest = at, cmp.Or(keyDigest, l.keyDigest)
+		mustSave = keyDigest != "" && keyDigest != l.keyDigest || at.Sub(l.stored).Abs() >= interval
+		if mustSave {
+			l.stored = at
+			l.keyDigest = cmp.Or(keyDigest, l.keyDigest)
 		}
 	})
 	if !mustSave {

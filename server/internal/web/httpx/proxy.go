@@ -50,7 +50,8 @@ func isTrustedProxy(proxies []netip.Prefix, addr netip.Addr) bool {
 // The client can forge all addresses to the left of that one.
 func forwardedClientAddr(proxies []netip.Prefix, h http.Header) (client netip.Addr) {
 	for _, hop := range slices.Backward(strings.Split(strings.Join(h.Values("X-Forwarded-For"), ","), ",")) {
-		if client = parseAddress(strings.TrimSpace(hop)); !isTrustedProxy(proxies, client) {
+		client = parseAddress(strings.TrimSpace(hop))
+		if !isTrustedProxy(proxies, client) {
 			break
 		}
 	}

@@ -109,7 +109,8 @@ type Handler[Body, Reply any] interface {
 // Handle registers the handler of an endpoint. For each request it sets the deadlines, checks the caller, decodes the
 // body, calls the handler and encodes the reply or the error, in this order.
 func Handle[Body, Reply any, H Handler[Body, Reply]](rt *Router, e protocol.Endpoint[Body, Reply], handler H, route Route) {
-	route.Body, route.Reply = jsonType[Body](), jsonType[Reply]()
+	route.Body = jsonType[Body]()
+	route.Reply = jsonType[Reply]()
 	rt.handle(protocol.Template(e), route, func(r Request) (reply any, err error) {
 		var body Body
 		switch handle := any(handler).(type) {

@@ -145,7 +145,10 @@ func (s *Store) Put(ctx context.Context, name string, content io.Reader, by stri
 		_ = s.blobs.Delete(stored.Hash) // a leftover is never served
 		return uploaded, err
 	}
-	in.SizeBytes, in.SHA256, in.BlobHash, in.UploadedAt = stored.SizeBytes-saltBytes, uploaded.SHA256, stored.Hash, at
+	in.SizeBytes = stored.SizeBytes - saltBytes
+	in.SHA256 = uploaded.SHA256
+	in.BlobHash = stored.Hash
+	in.UploadedAt = at
 	data, err := json.Marshal(in)
 	if err != nil {
 		return Installer{}, err
@@ -173,7 +176,9 @@ func identifyByName(name string) (in Installer, ok bool) {
 		in.ID += "-arm64"
 	}
 	name = unsafeNamePattern.ReplaceAllString(name, "_")
-	in.System, in.MediaType, in.Name = format.system, format.mediaType, name[max(0, len(name)-100):]
+	in.System = format.system
+	in.MediaType = format.mediaType
+	in.Name = name[max(0, len(name)-100):]
 	return in, true
 }
 

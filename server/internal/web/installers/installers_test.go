@@ -43,14 +43,16 @@ func dirWithAllowlist(t *testing.T, list string) string {
 }
 
 func TestAllowlistDecidesContentAndName(t *testing.T) {
-	blobDir, kv := t.TempDir(), sqlitetest.New(t).KVStore()
+	blobDir := t.TempDir()
+	kv := sqlitetest.New(t).KVStore()
 	blobs, err := blob.Open(blobDir)
 	if err != nil {
 		t.Fatal(err)
 	}
 	dir := dirWithAllowlist(t, fmt.Sprintf("%X *dist/phonghop-1.0.exe\r\n%x  phonghop-server-setup.exe\n", sha256.Sum256([]byte("MZ client")), sha256.Sum256([]byte("MZ server"))))
 	for content, dataDir := range map[string]string{"MZ other": dir, "MZ server": dir, "MZ client": t.TempDir()} {
-		if _, err := NewStore(kv, blobs, dataDir).Put(t.Context(), "phonghop-1.0.exe", strings.NewReader(content), "admin", time.Now()); !errors.Is(err, ErrNotAllowed) {
+		_, err := NewStore(kv, blobs, dataDir).Put(t.Context(), "phonghop-1.0.exe", strings.NewReader(content), "admin", time.Now())
+		if !errors.Is(err, ErrNotAllowed) {
 			t.Errorf("%s: %v", content, err)
 		}
 	}

@@ -47,7 +47,8 @@ func (s *EventSource) EventsSince(ctx context.Context, since time.Time) (out []w
 			}
 			cached = cachedEvents{m, events}
 		}
-		s.cacheByMeeting[m.MeetingID], out = cached, append(out, cached.events...)
+		s.cacheByMeeting[m.MeetingID] = cached
+		out = append(out, cached.events...)
 	}
 	return out, errs
 }
@@ -67,7 +68,8 @@ func (s *EventSource) replay(ctx context.Context, id string) (out []webhook.Even
 		before := state
 		state = meeting.Apply(state, e)
 		if event, ok := s.derive(id, before, state, e); ok {
-			event.Timestamp, event.Data.Meeting = e.At, new(meetingFromState(id, state))
+			event.Timestamp = e.At
+			event.Data.Meeting = new(meetingFromState(id, state))
 			events = append(events, event)
 		}
 	}
@@ -94,22 +96,28 @@ type derivedEvent struct {
 func (s *EventSource) derive(id string, before, after meeting.State, e meeting.Event) (event derivedEvent, ok bool) {
 	switch body := e.Body.(type) {
 	case meeting.MeetingPublished:
-		event.Type, ok = protocol.EventMeetingPublished, true
+		event.Type = protocol.EventMeetingPublished
+		ok = true
 	case meeting.Described:
-		event.Type, event.subject = protocol.EventMeetingRescheduled, fmt.Sprint(after.Starts.UnixMilli(), "/", after.Ends.UnixMilli())
+		event.Type = protocol.EventMeetingRescheduled
+		event.subject = fmt.Sprint(after.Starts.UnixMilli(), "/", after.Ends.UnixMilli())
 		ok = !before.Starts.Equal(after.Starts) || !before.Ends.Equal(after.Ends)
 	case meeting.MeetingClosed:
-		if event.Type, ok = protocol.EventMeetingClosed, true; after.IsCancelled() {
+		event.Type = protocol.EventMeetingClosed
+		ok = true
+		if after.IsCancelled() {
 			event.Type = protocol.EventMeetingCancelled
 		}
 	case meeting.DocumentReplaced:
 		var d meeting.Document
 		if d, ok = s.publicDocument(after, e.Item, body.Document); ok {
-			event.Type, event.subject = protocol.EventDocumentReplaced, fmt.Sprint(e.Item, "/", d.ID, "/", d.LatestVersion().Number)
+			event.Type = protocol.EventDocumentReplaced
+			event.subject = fmt.Sprint(e.Item, "/", d.ID, "/", d.LatestVersion().Number)
 			event.Data.AgendaDocument = new(visibleMeeting{id: id}.document(e.Item, d))
 		}
 	case official.VersionIssued:
-		event.Type, event.subject = protocol.EventDocumentIssued, fmt.Sprint(body.Type, "/", body.Key, "/", body.Version)
+		event.Type = protocol.EventDocumentIssued
+		event.subject = fmt.Sprint(body.Type, "/", body.Key, "/", body.Version)
 		ok = e.Item == "" // the others belong to restricted items
 		for _, d := range issuedDocuments(id, after) {
 			if d.Kind == string(body.Type) && d.Key == body.Key && d.Version == body.Version {

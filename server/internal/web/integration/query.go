@@ -65,7 +65,8 @@ func ParseQuery[T any](rawQuery string) (out T, err error) {
 		if name == "" {
 			continue
 		}
-		value, enum := params.Get(name), field.Tag.Get("enum")
+		value := params.Get(name)
+		enum := field.Tag.Get("enum")
 		switch {
 		case len(params[name]) > 1, value == "" && field.Tag.Get("required") != "":
 			return out, invalid(name)
@@ -119,13 +120,16 @@ func (p pagination[E, R]) page(entries []E, q PageQuery) (out []R, next NextPage
 	if q.Limit > maxPageSize {
 		return nil, next, invalid("limit")
 	}
-	entryByKey, keys := map[string]E{}, []string{}
+	entryByKey := map[string]E{}
+	keys := []string{}
 	for _, e := range entries {
 		if key := p.sortKey(e); !hasCursor || key != after && key < after == p.descending {
-			entryByKey[key], keys = e, append(keys, key)
+			entryByKey[key] = e
+			keys = append(keys, key)
 		}
 	}
-	if slices.Sort(keys); p.descending {
+	slices.Sort(keys)
+	if p.descending {
 		slices.Reverse(keys)
 	}
 	out = []R{}
@@ -138,7 +142,8 @@ func (p pagination[E, R]) page(entries []E, q PageQuery) (out []R, next NextPage
 			// The cursor names the last listed entry, because the key of a hidden entry must not be revealed.
 			return out, NextPage{base64.RawURLEncoding.EncodeToString([]byte(cursorPrefix + after))}, nil
 		case ok:
-			out, after = append(out, resource), key
+			out = append(out, resource)
+			after = key
 		}
 	}
 	return out, next, nil

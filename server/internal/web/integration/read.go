@@ -73,7 +73,9 @@ func visiblePart(caller apikey.Caller, id string, all meeting.State) (visibleMee
 		Official: all.Official, Items: map[meeting.ItemID]meeting.AgendaItem{}, Contents: map[meeting.ItemID]meeting.Content{}}
 	for _, item := range all.Agenda {
 		if !all.Items[item].Restricted {
-			out.Agenda, out.Items[item], out.Contents[item] = append(out.Agenda, item), all.Items[item], all.Contents[item]
+			out.Agenda = append(out.Agenda, item)
+			out.Items[item] = all.Items[item]
+			out.Contents[item] = all.Contents[item]
 		}
 	}
 	return visibleMeeting{out, id, all.ItemNumbers()}, nil
@@ -156,7 +158,8 @@ func (s *Service) Meeting(ctx context.Context, caller apikey.Caller, id string) 
 }
 
 func (m visibleMeeting) agendaItem(id meeting.ItemID) AgendaItem {
-	item, details := m.Items[id], m.ItemDetails(id)
+	item := m.Items[id]
+	details := m.ItemDetails(id)
 	return AgendaItem{ID: string(id), Number: m.itemNumbers[id], Parent: string(m.Items[item.Parent].ID), // empty for a restricted parent
 		Kind: string(item.Kind), Title: details.Title, Unit: details.Unit, Reporter: string(details.Reporter), Minutes: item.Minutes, Status: string(item.State)}
 }
@@ -186,7 +189,8 @@ func issuedDocuments(id string, s meeting.State) []IssuedDocument {
 			if !version.WasIssued() {
 				continue
 			}
-			v, f := meeting.OfficialVersion{Ref: meeting.OfficialRef{Type: d.Kind, Key: d.Key}, Version: version}, version.LatestFile()
+			v := meeting.OfficialVersion{Ref: meeting.OfficialRef{Type: d.Kind, Key: d.Key}, Version: version}
+			f := version.LatestFile()
 			out = append(out, IssuedDocument{Kind: string(d.Kind), Key: d.Key, Version: version.Version, Title: s.OfficialTitle(v), Number: v.NumberText(), Date: v.Number.Date,
 				IssuedAt: v.Issued.At, Replaced: version.Version != inForce.Version,
 				File: File{Name: protocol.OfficialFileName(s, v), SHA256: f.Hash, Pages: f.Pages, Bytes: f.Bytes, Path: filePath(id, f.Hash)}})
@@ -256,7 +260,9 @@ func (s *Service) Decisions(ctx context.Context, caller apikey.Caller, id string
 }
 
 func (s *Service) vote(content meeting.Content, v meeting.Voting) Vote {
-	p, r, matter := v.Plan.Poll, v.Result, content.MatterOf(v)
+	p := v.Plan.Poll
+	r := v.Result
+	matter := content.MatterOf(v)
 	out := Vote{ID: string(v.ID), Question: v.Plan.Question, Secret: p.Mode == poll.Secret, ClosedAt: v.Closed, Verdict: verdictName(r.Verdict),
 		Kind: string(v.Plan.Kind), Matter: string(matter.ID), MatterVerdict: verdictName(matter.Verdict),
 		Document: string(v.Plan.About.Document), Version: v.TextVersion, Replaced: !matter.Counts(v.ID), AnnulmentReason: v.Reason,
@@ -338,7 +344,8 @@ func (s *Service) ListPeople(_ context.Context, _ apikey.Caller, q PageQuery) (o
 
 // Units returns all units and standing bodies.
 func (s *Service) Units(context.Context, apikey.Caller, struct{}) (UnitList, error) {
-	structure, out := s.Registry.Roster().State().Org, UnitList{Units: []Unit{}, Bodies: []Unit{}}
+	structure := s.Registry.Roster().State().Org
+	out := UnitList{Units: []Unit{}, Bodies: []Unit{}}
 	for _, id := range structure.Descendants("") {
 		u := structure.Units[id]
 		out.Units = append(out.Units, Unit{string(u.ID), u.Name, string(u.Parent), u.Dissolved})

@@ -29,9 +29,11 @@ func (l *countingLog) Load(ctx context.Context, owner string, reducerVersion int
 
 func TestListingTasksStartsNoActor(t *testing.T) {
 	const secretary = "secretary"
-	ctx, log := t.Context(), &countingLog{Log: sqlitetest.New(t).Log()}
+	ctx := t.Context()
+	log := &countingLog{Log: sqlitetest.New(t).Log()}
 	must := func(err error) {
-		if t.Helper(); err != nil {
+		t.Helper()
+		if err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -41,7 +43,8 @@ func TestListingTasksStartsNoActor(t *testing.T) {
 		t.Cleanup(registry.Close)
 		return &Service{Registry: registry}
 	}
-	s, caller := open(), apikey.Caller{Owner: secretary}
+	s := open()
+	caller := apikey.Caller{Owner: secretary}
 	must(s.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.SetPerson{Person: roster.Person{ID: secretary, Kind: roster.KindPerson, Name: "Vân", Admin: true}}))
 	for _, c := range []meeting.Command{meeting.Create{Description: meeting.Description{Title: "Họp"}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: secretary, Roles: []meeting.Role{meeting.Secretary, meeting.Chair}}},

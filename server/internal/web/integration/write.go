@@ -59,7 +59,8 @@ func (s *Service) CreateMeeting(ctx context.Context, caller apikey.Caller, idemp
 	if idempotencyKey == "" || len(idempotencyKey) > MaxIdempotencyKey {
 		return "", false, invalid(IdempotencyKeyHeader)
 	}
-	request.StartsAt, request.EndsAt = request.StartsAt.UTC(), request.EndsAt.UTC()
+	request.StartsAt = request.StartsAt.UTC()
+	request.EndsAt = request.EndsAt.UTC()
 	canonical, err := json.Marshal(request)
 	if err != nil {
 		return "", false, invalid("starts_at, ends_at")
@@ -158,9 +159,11 @@ func stepsFor(request NewMeeting, owner roster.Person, room roster.State) ([]ste
 	create := meeting.Create{Creator: meeting.Participant{Name: owner.Name},
 		Description: meeting.Description{Title: request.Title, Kind: request.Kind, Place: request.Place, Starts: request.StartsAt, Ends: request.EndsAt,
 			HostUnit: org.UnitID(request.HostUnit), Body: org.BodyID(request.Body)}}
-	steps, seen := []step{{"", create}}, map[string]bool{}
+	steps := []step{{"", create}}
+	seen := map[string]bool{}
 	for i, p := range request.Participants {
-		field, person := fmt.Sprintf("participants[%d]", i), room.People[roster.PersonID(p.Person)]
+		field := fmt.Sprintf("participants[%d]", i)
+		person := room.People[roster.PersonID(p.Person)]
 		if person.Kind != roster.KindPerson || seen[p.Person] {
 			return nil, invalid(field + ".person")
 		}
@@ -269,7 +272,8 @@ func (s *Service) PutDocument(ctx context.Context, caller apikey.Caller, ref Doc
 	if m, err = s.visibleState(ctx, caller, ref.Meeting); err != nil {
 		return out, false, err
 	}
-	if d, exists = m.Contents[ref.Item].Document(ref.Document); !exists {
+	d, exists = m.Contents[ref.Item].Document(ref.Document)
+	if !exists {
 		return out, false, notFound("document") // a secretary removed or restricted it meanwhile
 	}
 	return m.document(ref.Item, d), true, nil

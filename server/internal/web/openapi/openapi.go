@@ -74,7 +74,8 @@ func schemaName(t reflect.Type, hint string) string {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
-	name, pkg := huma.DefaultSchemaNamer(t, hint), path.Base(t.PkgPath())
+	name := huma.DefaultSchemaNamer(t, hint)
+	pkg := path.Base(t.PkgPath())
 	if pkg == "." || pkg == "integration" || t == reflect.TypeFor[protocol.Problem]() {
 		return name
 	}
@@ -116,7 +117,8 @@ func operation(r httpx.Route, registry huma.Registry) *huma.Operation {
 	if r.Params != nil {
 		op.Parameters = append(op.Parameters, parameters(registry, r.Params)...)
 	}
-	status, reply := r.SuccessStatus(), content(registry, r.Reply, r.Produces)
+	status := r.SuccessStatus()
+	reply := content(registry, r.Reply, r.Produces)
 	failure := content(registry, reflect.TypeFor[protocol.Problem](), "")
 	if !strings.Contains(urlPath, "/v1/") { // pages show errors and redirects as HTML
 		failure["text/html"] = &huma.MediaType{}
@@ -132,7 +134,8 @@ func operation(r httpx.Route, registry huma.Registry) *huma.Operation {
 		op.RequestBody = &huma.RequestBody{Required: true, Content: content(registry, r.Body, r.Consumes)}
 	}
 	if r.Scope != "" {
-		op.Tags, op.Security = []string{integrationTag}, []map[string][]string{{"apiKey": {string(r.Scope)}}}
+		op.Tags = []string{integrationTag}
+		op.Security = []map[string][]string{{"apiKey": {string(r.Scope)}}}
 		if status == http.StatusCreated {
 			op.Responses["200"] = &huma.Response{Description: "The request was a repetition, and changed nothing.", Content: reply}
 		}
@@ -145,7 +148,8 @@ func parameters(registry huma.Registry, params any) (out []*huma.Param) {
 		for _, in := range []string{"query", "header"} {
 			if name := field.Tag.Get(in); name != "" {
 				p := &huma.Param{Name: name, In: in, Required: field.Tag.Get("required") != "", Schema: huma.SchemaFromField(registry, field, "")}
-				p.Description, p.Schema.Description = p.Schema.Description, ""
+				p.Description = p.Schema.Description
+				p.Schema.Description = ""
 				out = append(out, p)
 			}
 		}

@@ -22,7 +22,8 @@ var update = flag.Bool("update", false, "rewrite testdata/openapi.json")
 func get(t *testing.T, handler http.Handler, path string) *httptest.ResponseRecorder {
 	t.Helper()
 	w := httptest.NewRecorder()
-	if handler.ServeHTTP(w, httptest.NewRequestWithContext(t.Context(), "GET", "https://room"+path, nil)); w.Code != http.StatusOK {
+	handler.ServeHTTP(w, httptest.NewRequestWithContext(t.Context(), "GET", "https://room"+path, nil))
+	if w.Code != http.StatusOK {
 		t.Fatalf("status %d: %s", w.Code, w.Body)
 	}
 	return w

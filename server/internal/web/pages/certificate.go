@@ -106,8 +106,10 @@ func (h *Handler) fillCertificateDetails(r *http.Request, data *certificatePageD
 		data.Address += ":" + port
 	}
 	expiryKey := "certificate.ends"
-	if data.ExpiresSoon = pki.ExpiresSoon(cert, h.Now()); data.ExpiresSoon {
-		if expiryKey = "certificate.ends_soon"; data.Renews {
+	data.ExpiresSoon = pki.ExpiresSoon(cert, h.Now())
+	if data.ExpiresSoon {
+		expiryKey = "certificate.ends_soon"
+		if data.Renews {
 			expiryKey = "certificate.not_renewed"
 		}
 	}

@@ -19,7 +19,8 @@ func TestAutoRenewedCertificateWarning(t *testing.T) {
 	cert := &x509.Certificate{NotBefore: time.Now().AddDate(-1, 0, 0), NotAfter: time.Now().AddDate(0, 0, 5), DNSNames: []string{"localhost"}}
 	for _, language := range []string{"vi", "en"} {
 		data := certificatePageData{commonPageData: commonPageData{texts: translator.TextsFor(language)}, Renews: true}
-		if s.fillCertificateDetails(httptest.NewRequest("GET", certificatePath, nil), &data, cert); !data.ExpiresSoon || !strings.Contains(data.ExpiryText, "443") {
+		s.fillCertificateDetails(httptest.NewRequest("GET", certificatePath, nil), &data, cert)
+		if !data.ExpiresSoon || !strings.Contains(data.ExpiryText, "443") {
 			t.Error(data.ExpiryText)
 		}
 	}

@@ -41,7 +41,8 @@ func (h *Handler) checkInPromptFor(id string, s meeting.State, who meeting.Perso
 	}
 	if v, isOpen := s.Contents[s.Current].ActiveVote(); isOpen && !v.Voted.Has(who) {
 		if why := s.WhyMayNotVote(who, s.Current, v); why == "" || why == meeting.NotPresent {
-			out.Vote, out.BlocksVote = v.Plan.Question, why != ""
+			out.Vote = v.Plan.Question
+			out.BlocksVote = why != ""
 		}
 	}
 	return out

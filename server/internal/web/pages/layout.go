@@ -71,7 +71,8 @@ func (h *Handler) renderPage(w http.ResponseWriter, r *http.Request, status int,
 	header.Set("Vary", "Accept-Language, Cookie")
 	if isStart(r) && r.Method == http.MethodGet && status == http.StatusOK { // it asks again every few seconds
 		etag := fmt.Sprintf(`"%.12x"`, sha256.Sum256(out.Bytes()))
-		if header.Set("ETag", etag); r.Header.Get("If-None-Match") == etag {
+		header.Set("ETag", etag)
+		if r.Header.Get("If-None-Match") == etag {
 			w.WriteHeader(http.StatusNotModified)
 			return
 		}

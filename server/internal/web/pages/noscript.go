@@ -170,7 +170,8 @@ func (h *Handler) showNoScriptAgenda(w http.ResponseWriter, r *http.Request, cal
 		content, known := state.Contents[i]
 		item := agendaRow{ID: string(i), Number: state.ItemNumber(i), Title: state.ItemDetails(i).Title, Hidden: !known}
 		for _, d := range content.Documents {
-			if v := d.LatestVersion(); v.Hash != "" && !state.IsRecalled(i, d.Handling) && !h.Registry.Roster().State().ErasedFiles[v.Hash] {
+			v := d.LatestVersion()
+			if v.Hash != "" && !state.IsRecalled(i, d.Handling) && !h.Registry.Roster().State().ErasedFiles[v.Hash] {
 				item.Documents = append(item.Documents, documentRow{v.Hash, d.Title, v.Pages})
 			}
 		}
@@ -202,7 +203,11 @@ func (h *Handler) newDocumentPageData(r *http.Request, caller httpx.Caller, stat
 // showPage fills in a page, and records that the caller has opened its document. If the file was erased or its rules forbid
 // that, it fills in the reason, because a browser that already has the image would not ask for it again.
 func (h *Handler) showPage(r *http.Request, data *documentPageData, d meeting.Document, v meeting.Version, page int) {
-	data.Document, data.Hash, data.Version, data.Page, data.Pages = d, v.Hash, v.Number, max(1, min(page, v.Pages)), v.Pages
+	data.Document = d
+	data.Hash = v.Hash
+	data.Version = v.Number
+	data.Page = max(1, min(page, v.Pages))
+	data.Pages = v.Pages
 	if h.Registry.Roster().State().ErasedFiles[v.Hash] {
 		data.Refusal = h.Translator.TextsFor(r.Header.Get("Accept-Language"))["erase.chip"]
 		return
@@ -210,7 +215,8 @@ func (h *Handler) showPage(r *http.Request, data *documentPageData, d meeting.Do
 	rules, err := h.Confidential.Check(confidential.Request{
 		Meeting: data.ID, Item: meeting.ItemID(data.Item), Hash: v.Hash, HasRules: d.Handling.IsConfidential(), Form: confidential.FormPages,
 	})
-	if data.Rules = rules; err != nil {
+	data.Rules = rules
+	if err != nil {
 		refusal := &meeting.Refusal{}
 		errors.As(err, &refusal) // any other error gets the general text
 		data.Refusal = h.Translator.RefusalText(r.Header.Get("Accept-Language"), string(refusal.Code))
@@ -251,7 +257,9 @@ func (d documentPageData) ImageURL() string {
 }
 
 func (h *Handler) showNoScriptDocument(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
-	id, item, hash := r.PathValue("meeting"), meeting.ItemID(r.PathValue("item")), r.PathValue("hash")
+	id := r.PathValue("meeting")
+	item := meeting.ItemID(r.PathValue("item"))
+	hash := r.PathValue("hash")
 	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, caller, id)
 	if err != nil {
 		return err
@@ -284,7 +292,8 @@ func (h *Handler) showNoScriptPresentedPage(w http.ResponseWriter, r *http.Reque
 		return err
 	}
 	data := h.newDocumentPageData(r, caller, state, state.Current)
-	data.Following, data.Refresh = true, presentedPageRefreshSeconds
+	data.Following = true
+	data.Refresh = presentedPageRefreshSeconds
 	content := state.Contents[state.Current]
 	if d, ok := content.Document(content.Shown.Document); ok && content.Shown.Page > 0 {
 		if v, ok := d.Version(content.Shown.Version); ok {

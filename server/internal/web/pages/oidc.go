@@ -72,7 +72,8 @@ func (h *Handler) showOIDCError(w http.ResponseWriter, r *http.Request, err erro
 	case errors.Is(err, identity.ErrUnknownAccount):
 		key = "identity.page_unknown"
 	case errors.Is(err, account.ErrProviderUnavailable):
-		key, status = "refusal.provider_unavailable", http.StatusServiceUnavailable
+		key = "refusal.provider_unavailable"
+		status = http.StatusServiceUnavailable
 	default:
 		h.showErrorPage(w, r, err)
 		return

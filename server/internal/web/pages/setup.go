@@ -36,7 +36,8 @@ func (s *Setup) Done() <-chan struct{} { return s.done }
 // Handler initializes s and returns the HTTP handler of the setup page. The handler rejects requests from other
 // machines. It also rejects requests that a malicious web site makes through a local browser by DNS rebinding.
 func (s *Setup) Handler(responder *httpx.Responder) http.Handler {
-	s.pages, s.done = &Handler{Responder: responder}, make(chan struct{})
+	s.pages = &Handler{Responder: responder}
+	s.done = make(chan struct{})
 	m := http.NewServeMux()
 	m.HandleFunc("GET /", s.handleGet)
 	m.HandleFunc("POST /{$}", s.handlePost)
@@ -72,7 +73,8 @@ func (setupPageData) MaxNameLength() int { return roster.MaxName }
 
 func (s *Setup) pageData(r *http.Request) setupPageData {
 	data := setupPageData{commonPageData: commonPageData{texts: s.pages.Translator.TextsFor(r.Header.Get("Accept-Language"))}, Room: s.roomName, Code: s.Code, Addresses: s.Addresses}
-	if data.Title = data.T("first.title"); s.roomName != "" {
+	data.Title = data.T("first.title")
+	if s.roomName != "" {
 		data.Title = s.roomName
 	}
 	return data
@@ -91,17 +93,20 @@ func (s *Setup) handlePost(w http.ResponseWriter, r *http.Request) {
 	httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
 	data := s.pageData(r)
 	r.Body = http.MaxBytesReader(w, r.Body, httpx.MaxBodyBytes)
-	data.Form.Room, data.Form.Secretary = strings.TrimSpace(r.PostFormValue("room")), strings.TrimSpace(r.PostFormValue("secretary"))
+	data.Form.Room = strings.TrimSpace(r.PostFormValue("room"))
+	data.Form.Secretary = strings.TrimSpace(r.PostFormValue("secretary"))
 	pin := r.PostFormValue("pin")
 	status := http.StatusOK
 	switch {
 	case s.roomName != "": // duplicate submission
 	case pin != r.PostFormValue("again"):
-		data.ErrorText, status = data.T("first.differ"), http.StatusUnprocessableEntity
+		data.ErrorText = data.T("first.differ")
+		status = http.StatusUnprocessableEntity
 	default:
 		if err := s.CreateRoom(r.Context(), data.Form.Room, data.Form.Secretary, pin); err != nil {
 			p := s.pages.ToClientError(r, err)
-			data.ErrorText, status = s.pages.Translator.RefusalText(r.Header.Get("Accept-Language"), p.Code), p.Status
+			data.ErrorText = s.pages.Translator.RefusalText(r.Header.Get("Accept-Language"), p.Code)
+			status = p.Status
 			break
 		}
 		s.roomName = data.Form.Room

@@ -103,13 +103,17 @@ func (h *Handler) showSignInPage(w http.ResponseWriter, r *http.Request, refusal
 	case protocol.CodeDevicePending:
 		data.ErrorText += " " + data.T("signin.device_code") + ": " + refusal.What
 	}
-	room, person := h.Registry.Roster().State(), formOrQuery(r, "person")
+	room := h.Registry.Roster().State()
+	person := formOrQuery(r, "person")
 	if _, key := browserDeviceIDAndKey(r); !h.Auth.MaySeeNames(r, cmp.Or(r.Header.Get(protocol.DeviceKeyHeader), key)) {
 		if data.TypedName == "" && text.ValidID(person) {
 			data.TypedName = person // a seat card names its person by ID, which is accepted as a name
 		}
-	} else if data.Selected = room.People[roster.PersonID(person)]; data.Selected.ID == "" && data.TypedName == "" {
-		data.listPeople(room, h.Auth.ExpiryDay(), r.URL.Query().Get("q"))
+	} else {
+		data.Selected = room.People[roster.PersonID(person)]
+		if data.Selected.ID == "" && data.TypedName == "" {
+			data.listPeople(room, h.Auth.ExpiryDay(), r.URL.Query().Get("q"))
+		}
 	}
 	h.renderPage(w, r, refusal.Status, signInPage, data)
 }
@@ -118,7 +122,8 @@ func (d *signInPageData) listPeople(room roster.State, day org.Date, query strin
 	d.Query, _ = text.CleanLine(query, 0, roster.MaxName)
 	people := slices.DeleteFunc(slices.Clone(room.SortedPeople()), func(p roster.Person) bool { return p.Kind == roster.KindProjector || p.HasExpired(day) })
 	people = text.FilterByName(people, d.Query, func(p roster.Person) string { return p.Name + " " + p.FullPosition() })
-	d.AsksPIN, d.People = false, people[:min(len(people), maxNamesListed)]
+	d.AsksPIN = false
+	d.People = people[:min(len(people), maxNamesListed)]
 	if more := len(people) - len(d.People); more > 0 {
 		d.MoreNames = strings.ReplaceAll(d.T("signin.more_names.other"), "{0}", strconv.Itoa(more))
 	}
@@ -150,7 +155,8 @@ func (h *Handler) noScriptSignIn(w http.ResponseWriter, r *http.Request) {
 	request := protocol.SignInRequest{Person: form.Get("person"), Name: form.Get("name"), PIN: strings.TrimSpace(form.Get("pin")),
 		NewPIN: strings.TrimSpace(form.Get("new_pin")), Code: form.Get("code"), Device: protocol.Device{Name: "HTML", Shared: true}}
 	if isStart(r) { // the session is for the client, which continues it
-		request.Device, request.DeviceKey = protocol.Device{ID: form.Get("device"), Shared: form.Get("usage") != "personal"}, r.Header.Get(protocol.DeviceKeyHeader)
+		request.Device = protocol.Device{ID: form.Get("device"), Shared: form.Get("usage") != "personal"}
+		request.DeviceKey = r.Header.Get(protocol.DeviceKeyHeader)
 	} else {
 		request.Device.ID, request.DeviceKey = browserDeviceIDAndKey(r)
 		setDeviceCookie(w, r, request.DeviceKey)

@@ -133,7 +133,8 @@ func (c *Client) Page(w http.ResponseWriter, r *http.Request, room string, texts
 	h.Set("Cache-Control", "no-cache")
 	h.Set(versionHeader, c.allFilesHash)
 	h.Set("Vary", "Accept-Language, Accept-Encoding")
-	body, encoding := out.Bytes(), ""
+	body := out.Bytes()
+	encoding := ""
 	if parseAcceptEncoding(r.Header.Get("Accept-Encoding"))["gzip"] { // the page holds no secret that its size could reveal
 		encoding = "gzip"
 	}

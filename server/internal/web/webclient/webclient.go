@@ -110,7 +110,8 @@ func load(files fs.FS) (*Client, error) {
 	if c.wasmAsset, err = c.addCompressedFile(files, programFile, &info.fileInfo); err != nil {
 		return nil, err
 	}
-	if c.deskAsset = c.wasmAsset; info.Desk != nil {
+	c.deskAsset = c.wasmAsset
+	if info.Desk != nil {
 		if c.deskAsset, err = c.addCompressedFile(files, deskFile, info.Desk); err != nil {
 			return nil, err
 		}
@@ -143,7 +144,9 @@ func (c *Client) addPDFFiles(files fs.FS, built buildInfo) error {
 		}
 		urls[name] = f.url
 	}
-	c.pdfiumURL, c.pdfFontsURL, c.pdfFileURLs = urls[pdfiumFile], urls[pdfFontsFile], slices.Sorted(maps.Values(urls))
+	c.pdfiumURL = urls[pdfiumFile]
+	c.pdfFontsURL = urls[pdfFontsFile]
+	c.pdfFileURLs = slices.Sorted(maps.Values(urls))
 	return nil
 }
 

@@ -110,7 +110,8 @@ func TestContentEncodingNegotiation(t *testing.T) {
 func TestInterruptedDownloadResumes(t *testing.T) {
 	c := newTestClient(t)
 	whole := get(c, c.wasmAsset.url, map[string]string{"Accept-Encoding": "br"})
-	all, etag := whole.Body.Bytes(), whole.Header().Get("ETag")
+	all := whole.Body.Bytes()
+	etag := whole.Header().Get("ETag")
 	half := len(all) / 2
 	for name, tc := range map[string]struct {
 		byteRange, ifRange string
@@ -132,7 +133,8 @@ func TestInterruptedDownloadResumes(t *testing.T) {
 		if got.Code != tc.status || !bytes.Equal(got.Body.Bytes(), all[tc.from:tc.to]) || got.Header().Get("Content-Encoding") != "br" || got.Header().Get("ETag") != etag {
 			t.Errorf("%s: %d, %d bytes, %v", name, got.Code, got.Body.Len(), got.Header())
 		}
-		if want := "bytes " + itoa(tc.from) + "-" + itoa(tc.to-1) + "/" + itoa(len(all)); tc.status == http.StatusPartialContent && got.Header().Get("Content-Range") != want {
+		want := "bytes " + itoa(tc.from) + "-" + itoa(tc.to-1) + "/" + itoa(len(all))
+		if tc.status == http.StatusPartialContent && got.Header().Get("Content-Range") != want {
 			t.Errorf("%s: %s, want %s", name, got.Header().Get("Content-Range"), want)
 		}
 	}
@@ -164,7 +166,8 @@ func TestPageAndManifestURLsResolve(t *testing.T) {
 
 func TestPageIsCompressedIfTheBrowserAcceptsIt(t *testing.T) {
 	c := newTestClient(t)
-	plain, packed := get(c, "/", nil), get(c, "/", map[string]string{"Accept-Encoding": "gzip, br"})
+	plain := get(c, "/", nil)
+	packed := get(c, "/", map[string]string{"Accept-Encoding": "gzip, br"})
 	z, err := gzip.NewReader(packed.Body)
 	if err != nil {
 		t.Fatal(err)
@@ -203,14 +206,16 @@ func TestContentSecurityPolicyAcceptsOnlySafeHosts(t *testing.T) {
 		"phonghop.local": true, "192.168.1.10:8443": true, "[fe80::1]:8443": true,
 		"": false, "a;script-src *": false, "a b": false, "a:123456": false, "*": false, "a,b": false,
 	} {
-		if got := strings.Contains(strings.Replace(contentSecurityPolicy(host, ""), " wss://127.0.0.1:8987;", ";", 1), "wss://"); got != wantInPolicy {
+		got := strings.Contains(strings.Replace(contentSecurityPolicy(host, ""), " wss://127.0.0.1:8987;", ";", 1), "wss://")
+		if got != wantInPolicy {
 			t.Errorf("%q in the policy: %v", host, got)
 		}
 	}
 }
 
 func TestContentSecurityPolicyAllowsSignService(t *testing.T) {
-	if policy := contentSecurityPolicy("phonghop.local", ""); !strings.Contains(policy, "connect-src 'self' wss://phonghop.local wss://127.0.0.1:8987;") {
+	policy := contentSecurityPolicy("phonghop.local", "")
+	if !strings.Contains(policy, "connect-src 'self' wss://phonghop.local wss://127.0.0.1:8987;") {
 		t.Error(policy)
 	}
 }
@@ -267,7 +272,8 @@ func TestServiceWorkerCachesOneVersion(t *testing.T) {
 	if page.Header().Get("X-Phonghop-Client") != c.allFilesHash || !strings.Contains(page.Body.String(), PathPrefix+serviceWorkerFile) {
 		t.Error("page lacks the version header or the service worker URL")
 	}
-	if again := get(c, PathPrefix+serviceWorkerFile, map[string]string{"If-None-Match": h.Get("ETag")}); again.Code != http.StatusNotModified {
+	again := get(c, PathPrefix+serviceWorkerFile, map[string]string{"If-None-Match": h.Get("ETag")})
+	if again.Code != http.StatusNotModified {
 		t.Errorf("asked again: %d", again.Code)
 	}
 	for name, data := range map[string]string{"wasm_exec.js": "// another", "built.json": `{"hash":"` + strings.Repeat("cd", 32) + `","uncompressed_bytes":5}`} {
@@ -300,13 +306,15 @@ func TestPDFEngineIsOfferedOnlyIfBuilt(t *testing.T) {
 	if links := (assetLinks{newTestClient(t)}); links.PDFium() != "" || links.PDFFonts() != "" {
 		t.Errorf("a build without pdfium offers %q and %q", links.PDFium(), links.PDFFonts())
 	}
-	files, info := fakeBuild(t), `"hash":"`+strings.Repeat("cd", 32)+`","uncompressed_bytes":`+itoa(len(fakeWasmProgram))
+	files := fakeBuild(t)
+	info := `"hash":"` + strings.Repeat("cd", 32) + `","uncompressed_bytes":` + itoa(len(fakeWasmProgram))
 	files["built.json"].Data = []byte(`{` + info + `,"pdfium":{` + info + `},"pdf_fonts":{` + info + `},"fonts":{"Arial.ttf":{` + info + `}}}`)
 	if _, err := load(files); err == nil {
 		t.Error("a build with missing files was loaded")
 	}
 	for _, name := range []string{pdfiumFile, pdfFontsFile, "Arial.ttf"} {
-		files[name+".br"], files[name+".gz"] = files["phonghop.wasm.br"], files["phonghop.wasm.gz"]
+		files[name+".br"] = files["phonghop.wasm.br"]
+		files[name+".gz"] = files["phonghop.wasm.gz"]
 	}
 	c, err := load(files)
 	if err != nil {
@@ -317,7 +325,8 @@ func TestPDFEngineIsOfferedOnlyIfBuilt(t *testing.T) {
 			t.Errorf("%q has status %d, or the service worker does not know it", url, got.Code)
 		}
 	}
-	if policy := get(c, c.scriptURLs["pdf-worker.js"], nil).Header().Get("Content-Security-Policy"); !strings.Contains(policy, "default-src 'none'") {
+	policy := get(c, c.scriptURLs["pdf-worker.js"], nil).Header().Get("Content-Security-Policy")
+	if !strings.Contains(policy, "default-src 'none'") {
 		t.Errorf("the worker's policy is %q", policy)
 	}
 }

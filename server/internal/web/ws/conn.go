@@ -100,7 +100,8 @@ func (c *conn) recordClientInfo(record *DeviceRecord, program string) {
 		program = ""
 	}
 	record.IsBrowser = c.isBrowser
-	if record.ProgramVersion, record.OperatingSystem = parseProgramAndOS(program); c.isBrowser {
+	record.ProgramVersion, record.OperatingSystem = parseProgramAndOS(program)
+	if c.isBrowser {
 		record.OperatingSystem = operatingSystemOf(c.userAgent)
 	}
 }
@@ -121,7 +122,8 @@ func (c *conn) queueFrame(f *engine.Frame, urgent bool) {
 	if c.closeCode != 0 {
 		return // it would never be sent
 	}
-	size, queued := f.QueuedSizeBytes(), c.queue.len()
+	size := f.QueuedSizeBytes()
+	queued := c.queue.len()
 	if c.addQueuedBytesToQuota(size) > maxQueuedBytes && queued > 0 || queued >= protocol.MaxQueuedMessages {
 		c.subtractFrameFromQuota(f)
 		c.closeWithLocked(protocol.CloseClientTooSlow)

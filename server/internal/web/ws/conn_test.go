@@ -50,11 +50,13 @@ func (w hijackableWriter) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 func newPipeConn(t *testing.T, h *Hub, person string) pipeConn {
 	t.Helper()
 	serverEnd, clientEnd := net.Pipe()
-	p, dialed := pipeConn{writeCount: new(atomic.Int64)}, make(chan error)
+	p := pipeConn{writeCount: new(atomic.Int64)}
+	dialed := make(chan error)
 	go func() {
 		d := websocket.Dialer{NetDial: func(_, _ string) (net.Conn, error) { return clientEnd, nil }}
 		peer, resp, err := d.Dial("ws://room/", nil)
-		if p.peer = peer; err == nil {
+		p.peer = peer
+		if err == nil {
 			err = resp.Body.Close()
 		}
 		dialed <- err
@@ -136,7 +138,8 @@ func TestBlockedConnectionsDoNotDelayOthers(t *testing.T) { // [R7]
 			p.deliverNumberedMessages(0, 3)
 		}
 		last := all[len(all)-1] // none of the earlier peers reads
-		if last.expectNumberedMessages(t, 0, 3); time.Since(start) > 0 {
+		last.expectNumberedMessages(t, 0, 3)
+		if time.Since(start) > 0 {
 			t.Errorf("reading connection was delayed by %s", time.Since(start))
 		}
 		last.peer.SetPingHandler(func(string) error { return nil })
@@ -171,19 +174,22 @@ func TestSlowEncodingDoesNotLoseCloseCode(t *testing.T) {
 func TestCommandResultHasPriority(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h := NewHub(2)
-		other, voter := newPipeConn(t, h, "other"), newPipeConn(t, h, "voter")
+		other := newPipeConn(t, h, "other")
+		voter := newPipeConn(t, h, "voter")
 		h.senders.isSenderStarting = true // keeps the pool from starting a sender
 		other.deliverNumberedMessages(0, 1)
 		voter.deliverNumberedMessages(0, 1)
 		voter.Send(protocol.Message{Type: protocol.TypeCommandDone})
 		go h.senders.nextQueue().pop()()
 		voter.expectNumberedMessages(t, 0, 1)
-		if _, got, err := voter.peer.ReadMessage(); err != nil || !bytes.Contains(got, []byte(protocol.TypeCommandDone)) || other.writeCount.Load() > 0 {
+		_, got, err := voter.peer.ReadMessage()
+		if err != nil || !bytes.Contains(got, []byte(protocol.TypeCommandDone)) || other.writeCount.Load() > 0 {
 			t.Errorf("%s, %v, after %d writes to the other", got, err, other.writeCount.Load())
 		}
 		go h.senders.run()
 		other.expectNumberedMessages(t, 0, 1)
-		if synctest.Wait(); voter.writeCount.Load() != 1 {
+		synctest.Wait()
+		if voter.writeCount.Load() != 1 {
 			t.Errorf("%d writes to the voter", voter.writeCount.Load())
 		}
 	})
@@ -195,7 +201,8 @@ func TestQueuedMessagesAreSentInOneWrite(t *testing.T) {
 		p.deliverNumberedMessages(0, 1)
 		synctest.Wait() // this one is being written
 		p.deliverNumberedMessages(1, 100)
-		if p.expectNumberedMessages(t, 0, 100); p.writeCount.Load() != 2 {
+		p.expectNumberedMessages(t, 0, 100)
+		if p.writeCount.Load() != 2 {
 			t.Errorf("%d writes", p.writeCount.Load())
 		}
 	})
@@ -223,7 +230,9 @@ func TestLongMessagesKeepOrder(t *testing.T) {
 
 func TestASocketIsPingedUntilItsSessionEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p, pings, start := newPipeConn(t, NewHub(1), "one"), 0, time.Now()
+		p := newPipeConn(t, NewHub(1), "one")
+		pings := 0
+		start := time.Now()
 		p.peer.SetPingHandler(func(string) error { pings++; return nil })
 		p.startPings()
 		_, _, err := p.peer.ReadMessage()
@@ -249,7 +258,9 @@ func TestQueuedBytesAreBounded(t *testing.T) {
 		}
 		return count
 	}
-	session, two, other := newStalledConn(t, h, "one"), newStalledConn(t, h, "one"), newStalledConn(t, h, "other")
+	session := newStalledConn(t, h, "one")
+	two := newStalledConn(t, h, "one")
+	other := newStalledConn(t, h, "other")
 	const fits = maxQueuedBytes / protocol.MaxServerMessage
 	if n := fill(session, fits); n != fits || session.isClosing() {
 		t.Fatalf("ended after %d of %d messages", n, fits)
@@ -258,7 +269,8 @@ func TestQueuedBytesAreBounded(t *testing.T) {
 	if two.isClosing() {
 		t.Fatal("ended by its first message")
 	}
-	if fill(two, 1); !two.isClosing() || two.closeCode != protocol.CloseClientTooSlow {
+	fill(two, 1)
+	if !two.isClosing() || two.closeCode != protocol.CloseClientTooSlow {
 		t.Errorf("a second socket has more: ended %v with %d", two.isClosing(), two.closeCode)
 	}
 	if n := fill(other, fits); n != fits || other.isClosing() {
@@ -274,7 +286,8 @@ func TestQueuedBytesAreBounded(t *testing.T) {
 	for range fits {
 		session.subtractFrameFromQuota(session.queue.pop())
 	}
-	if fill(session, 1); session.isClosing() {
+	fill(session, 1)
+	if session.isClosing() {
 		t.Error("sent frames or closed connections still count towards the quota")
 	}
 }
@@ -283,23 +296,27 @@ func TestQueuedBytesAreBounded(t *testing.T) {
 func TestSubscriptionsAreRateLimited(t *testing.T) { // [L2]
 	synctest.Test(t, func(t *testing.T) {
 		p := newPipeConn(t, NewHub(1), "one")
-		answered, all := 0, make(chan struct{})
+		answered := 0
+		all := make(chan struct{})
 		go func() {
 			defer close(all)
 			for _, _, err := p.peer.ReadMessage(); err == nil; _, _, err = p.peer.ReadMessage() {
 				answered++
 			}
 		}()
-		d, start := newSocketSession(&Handler{}, p.conn), time.Now()
+		d := newSocketSession(&Handler{}, p.conn)
+		start := time.Now()
 		if err := d.subscribe(t.Context(), make([]protocol.Position, protocol.MaxStreams)); err != nil || time.Since(start) > 0 {
 			t.Errorf("the first streams took %s: %v", time.Since(start), err)
 		}
-		if err := d.subscribe(t.Context(), make([]protocol.Position, 10*messagesPerSecond)); err != nil || time.Since(start) < 9*time.Second {
+		err := d.subscribe(t.Context(), make([]protocol.Position, 10*messagesPerSecond))
+		if err != nil || time.Since(start) < 9*time.Second {
 			t.Errorf("more took %s: %v", time.Since(start), err)
 		}
 		synctest.Wait()
 		_ = p.peer.Close()
-		if <-all; answered != protocol.MaxStreams+10*messagesPerSecond {
+		<-all
+		if answered != protocol.MaxStreams+10*messagesPerSecond {
 			t.Errorf("%d answers", answered)
 		}
 	})

@@ -61,7 +61,8 @@ func (t *DeviceTracker) MarkSeen(sessionID string, change func(*DeviceRecord)) {
 	if change != nil {
 		change(&record)
 	}
-	t.recordsBySessionID[sessionID], t.hasUnsavedChanges = record, true
+	t.recordsBySessionID[sessionID] = record
+	t.hasUnsavedChanges = true
 }
 
 // evictOldest removes the 10% of device records with the oldest last-seen times. The caller must hold t.mu.
@@ -115,7 +116,8 @@ func (t *DeviceTracker) save(ctx context.Context, force bool) error {
 	t.mu.Lock()
 	due := t.hasUnsavedChanges && (force || now.Sub(t.savedAt) >= deviceSaveInterval || now.Before(t.savedAt))
 	if due {
-		t.savedAt, t.hasUnsavedChanges = now, false
+		t.savedAt = now
+		t.hasUnsavedChanges = false
 	}
 	t.mu.Unlock()
 	if !due {

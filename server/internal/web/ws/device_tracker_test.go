@@ -41,7 +41,8 @@ func TestParseProgramAndOperatingSystem(t *testing.T) { // [H37]
 func TestOverlongProgramNameIsNotStored(t *testing.T) { // [H37]
 	var to DeviceRecord
 	for _, n := range []int{maxProgramNameRunes + 1, 16 * maxProgramNameRunes} {
-		if (&conn{}).recordClientInfo(&to, strings.Repeat("x", n)); to.ProgramVersion != "" {
+		(&conn{}).recordClientInfo(&to, strings.Repeat("x", n))
+		if to.ProgramVersion != "" {
 			t.Errorf("stored %d characters of a program name of %d, want none", len(to.ProgramVersion), n)
 		}
 	}

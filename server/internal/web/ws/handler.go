@@ -46,7 +46,8 @@ type Handler struct {
 // NewHandler creates a Handler.
 func NewHandler(c Config, responder *httpx.Responder) *Handler {
 	h := &Handler{Config: c, Responder: responder, tickets: newTicketStore(c.Registry.Clock().Steady)}
-	h.hostWarningLimiter.Interval, h.upgradeWarningLimiter.Interval = time.Minute, time.Minute
+	h.hostWarningLimiter.Interval = time.Minute
+	h.upgradeWarningLimiter.Interval = time.Minute
 	return h
 }
 
@@ -134,8 +135,10 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		closeNow(ws, code)
 		return
 	}
-	c.userAgent, c.isBrowser = r.UserAgent(), r.Header.Get("Origin") != ""
-	c.advertisedAddress, c.isOnServerHost = h.AdvertisedAddress.ForRequest(r), httpx.IsFromServerHost(r)
+	c.userAgent = r.UserAgent()
+	c.isBrowser = r.Header.Get("Origin") != ""
+	c.advertisedAddress = h.AdvertisedAddress.ForRequest(r)
+	c.isOnServerHost = httpx.IsFromServerHost(r)
 	defer h.Hub.removeConn(c)
 	defer h.recordDisconnect(c)
 	c.startPings()

@@ -59,7 +59,8 @@ func (h *Hub) addConn(c *conn) (code int) {
 	}
 	h.conns[c] = struct{}{}
 	quota.socketCount++
-	c.personQuota, c.senderPool = quota, &h.senders
+	c.personQuota = quota
+	c.senderPool = &h.senders
 	h.wg.Add(1)
 	return 0
 }
@@ -69,7 +70,8 @@ func (h *Hub) removeConn(c *conn) {
 	h.mu.Lock()
 	delete(h.conns, c)
 	c.personQuota.queuedBytes.Add(-c.queuedBytes.Swap(0))
-	if c.personQuota.socketCount--; c.personQuota.socketCount == 0 {
+	c.personQuota.socketCount--
+	if c.personQuota.socketCount == 0 {
 		delete(h.quotaByPerson, c.personID)
 	}
 	if k := (personAndClientID{c.personID, c.clientID}); h.connByClient[k] == c {
@@ -87,7 +89,8 @@ func (h *Hub) registerClient(ctx context.Context, c *conn, client string) error 
 	h.mu.Lock()
 	k := personAndClientID{c.personID, client}
 	older := h.connByClient[k]
-	c.clientID, h.connByClient[k] = client, c
+	c.clientID = client
+	h.connByClient[k] = c
 	h.mu.Unlock()
 	if older == nil {
 		return nil

@@ -81,7 +81,8 @@ func (s *socketSession) handleHello(ctx context.Context, m protocol.Message) err
 	if err := s.handler.Hub.registerClient(ctx, s.conn, m.ClientID); err != nil {
 		return err
 	}
-	s.helloReceived, s.clientID = true, m.ClientID
+	s.helloReceived = true
+	s.clientID = m.ClientID
 	s.handler.Devices.MarkSeen(s.conn.sessionID, func(c *DeviceRecord) { s.conn.recordClientInfo(c, m.Program) })
 	if !s.conn.isOnServerHost {
 		s.handler.Registry.Clock().Report(s.conn.personID, m.Now)

@@ -34,13 +34,15 @@ func newTicketStore(now func() time.Time) *ticketStore {
 func (s *ticketStore) issue(person, token string) (id string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	now, ids := s.now(), s.idsByPerson[person]
+	now := s.now()
+	ids := s.idsByPerson[person]
 	for len(ids) >= maxSocketsPerPerson || len(ids) > 0 && now.After(s.ticketsByID[ids[0]].expiresAt) {
 		delete(s.ticketsByID, ids[0])
 		ids = ids[1:]
 	}
 	id = rand.Text()
-	s.ticketsByID[id], s.idsByPerson[person] = socketTicket{token, now.Add(ticketTTL)}, append(ids, id)
+	s.ticketsByID[id] = socketTicket{token, now.Add(ticketTTL)}
+	s.idsByPerson[person] = append(ids, id)
 	return id
 }
 

@@ -168,7 +168,8 @@ func parseSpans(file, line string) (spans []Span) {
 		span := Span{Bold: bold}
 		switch {
 		case strings.HasPrefix(line, "**"):
-			bold, line = !bold, line[2:]
+			bold = !bold
+			line = line[2:]
 			continue
 		case line[0] == '`':
 			span.Code = true

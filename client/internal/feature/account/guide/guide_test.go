@@ -130,7 +130,8 @@ func (r goldmarkTreeConverter) blocks(parent ast.Node) (lines []string) {
 				lines = append(lines, line)
 			}
 		case *ast.ListItem:
-			marker, item := "•", r.blocks(n)
+			marker := "•"
+			item := r.blocks(n)
 			if list, ok := parent.(*ast.List); ok && list.IsOrdered() {
 				marker = fmt.Sprint(list.Start+i, ".")
 			}
@@ -159,7 +160,8 @@ func (r goldmarkTreeConverter) spans(parent ast.Node, style Span) (spans []Span)
 		s := style
 		switch n := n.(type) {
 		case *ast.Text:
-			if s.Text = string(n.Value(r.source)); n.SoftLineBreak() {
+			s.Text = string(n.Value(r.source))
+			if n.SoftLineBreak() {
 				s.Text += " "
 			}
 			spans = append(spans, s)

@@ -111,7 +111,8 @@ func joinParagraphs(paragraphs []string) string {
 		if style != bullet {
 			rest = p
 		}
-		if rest = strings.TrimSpace(rest); rest == "" {
+		rest = strings.TrimSpace(rest)
+		if rest == "" {
 			continue
 		}
 		if s := b.String(); s != "" && style == bullet && !strings.ContainsAny(s[len(s)-1:], ":;.") {
@@ -125,14 +126,17 @@ func joinParagraphs(paragraphs []string) string {
 // cleanEntries bounds the texts, drops entries without a title, and classifies the others.
 func cleanEntries(entries []entry) (out []entry) {
 	for _, e := range entries {
-		e.Title, e.Presenter, e.Unit = cleanText(e.Title, meeting.MaxTitle), cleanText(e.Presenter, meeting.MaxTitle), cleanText(e.Unit, roster.MaxUnit)
+		e.Title = cleanText(e.Title, meeting.MaxTitle)
+		e.Presenter = cleanText(e.Presenter, meeting.MaxTitle)
+		e.Unit = cleanText(e.Unit, roster.MaxUnit)
 		if len(text.Tokens(e.Title)) == 0 || len(out) == meeting.MaxItems {
 			continue
 		}
 		if e.Minutes > meeting.MaxMinutes {
 			e.Minutes = 0
 		}
-		e.Kind, e.Doubtful = KindOf(e.Title), e.Doubtful || heading().MatchString(e.Title) || logistics().MatchString(e.Title)
+		e.Kind = KindOf(e.Title)
+		e.Doubtful = e.Doubtful || heading().MatchString(e.Title) || logistics().MatchString(e.Title)
 		out = append(out, e)
 	}
 	return out
@@ -214,7 +218,8 @@ const maxMinutesBetweenStarts = 180
 // setMinutesFromStartTimes gives an entry that has only a start time the time until the next entry starts.
 func setMinutesFromStartTimes(entries []entry) {
 	for i := range len(entries) - 1 {
-		e, next := &entries[i], entries[i+1]
+		e := &entries[i]
+		next := entries[i+1]
 		if gap := next.start - e.start; e.Minutes == 0 && e.hasStart && next.hasStart && gap > 0 && gap <= maxMinutesBetweenStarts {
 			e.Minutes = gap
 		}

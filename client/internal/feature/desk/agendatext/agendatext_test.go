@@ -231,7 +231,8 @@ func FuzzParse(f *testing.F) {
 	f.Add(strings.Repeat("1. ỗ (99999 phút)\n", 2*meeting.MaxItems))
 	f.Add("1. " + strings.Repeat("ỗ", 2*meeting.MaxTitle))
 	f.Fuzz(func(t *testing.T, pasted string) {
-		items, hasParent := Parse(pasted), false
+		items := Parse(pasted)
+		hasParent := false
 		if len(items) > meeting.MaxItems {
 			t.Fatalf("%d items", len(items))
 		}

@@ -89,7 +89,8 @@ const separatorRunes = " \f,;:(/-–—"
 // setTime reads a match of timeExpr.
 func (e *entry) setTime(match []string) {
 	number := func(s string) int { n, _ := strconv.Atoi(s); return n }
-	e.start, e.hasStart = 60*number(match[1])+number(match[2]), true
+	e.start = 60*number(match[1]) + number(match[2])
+	e.hasStart = true
 	if end := 60*number(match[3]) + number(match[4]); end > e.start {
 		e.Minutes = cmp.Or(e.Minutes, end-e.start)
 	}
@@ -126,7 +127,8 @@ func (e *entry) setPresenterOrUnit(s string, isUnit bool) {
 	}
 	label = strings.ToLower(label)
 	isUnit = isUnit || strings.Contains(label, "đơn vị") || strings.Contains(label, "cơ quan")
-	texts, start := map[bool]string{}, 0 // by isUnit
+	texts := map[bool]string{}
+	start := 0 // by isUnit
 	for _, at := range append(partSeparator().FindAllStringSubmatchIndex(s, -1), []int{0, 0, len(s), len(s)}) {
 		part := s[start:at[2]] // with the separator before it
 		switch bare := strings.TrimLeft(part, separatorRunes); {
@@ -135,14 +137,17 @@ func (e *entry) setPresenterOrUnit(s string, isUnit bool) {
 		case startsAsPerson().MatchString(bare) || fullName().MatchString(bare):
 			isUnit = false
 		}
-		texts[isUnit], start = texts[isUnit]+part, at[2]
+		texts[isUnit] = texts[isUnit] + part
+		start = at[2]
 	}
-	e.Unit, e.Presenter = cmp.Or(e.Unit, trimPart(texts[true])), cmp.Or(e.Presenter, trimPart(texts[false]))
+	e.Unit = cmp.Or(e.Unit, trimPart(texts[true]))
+	e.Presenter = cmp.Or(e.Presenter, trimPart(texts[false]))
 }
 
 // trimPart removes the separators around a part of a text, with the half of any brackets that enclosed it.
 func trimPart(s string) string {
-	if s = strings.TrimLeft(s, separatorRunes); strings.Count(s, ")") > strings.Count(s, "(") {
+	s = strings.TrimLeft(s, separatorRunes)
+	if strings.Count(s, ")") > strings.Count(s, "(") {
 		return strings.Replace(s, ")", "", 1)
 	}
 	return s
@@ -177,7 +182,8 @@ func (e *entry) setTitle(s string) {
 			s = s[:at[0]]
 		}
 	}
-	if at := presenterTail().FindStringSubmatchIndex(s); at != nil && at[0] > 0 && e.Presenter == "" && isPresenterTail(s[:at[0]], s[at[0]:at[2]], s[at[2]:]) {
+	at := presenterTail().FindStringSubmatchIndex(s)
+	if at != nil && at[0] > 0 && e.Presenter == "" && isPresenterTail(s[:at[0]], s[at[0]:at[2]], s[at[2]:]) {
 		e.setPresenter(s[at[2]:])
 		s = s[:at[0]]
 	}
@@ -234,7 +240,8 @@ func parseList(lines []string) (entries []entry) {
 		}
 		e := parseLine(line)
 		if e.marker != noMarker && !hasMarkers {
-			hasMarkers, entries = true, nil
+			hasMarkers = true
+			entries = nil
 		}
 		e.Doubtful = hasMarkers && e.marker == noMarker
 		entries = append(entries, e)

@@ -31,11 +31,14 @@ func words(s string) string {
 // returns "" if nobody or more than one participant fits.
 func FindPresenter(item Item, people []meeting.Participant) meeting.PersonID {
 	var best meeting.Participant
-	bestScore, isTie := 0, false
+	bestScore := 0
+	isTie := false
 	for _, p := range people {
 		switch score := presenterScore(item, p); {
 		case score > bestScore:
-			best, bestScore, isTie = p, score, false
+			best = p
+			bestScore = score
+			isTie = false
 		case score == bestScore:
 			isTie = true
 		}
@@ -60,7 +63,10 @@ func belongsTo(p meeting.Participant, unit string) bool {
 
 // presenterScore returns how well a participant fits the item, or 0 if not at all.
 func presenterScore(item Item, p meeting.Participant) int {
-	named, name, position, isOfUnit := words(item.Presenter), words(p.Name), words(p.Position), belongsTo(p, words(item.Unit))
+	named := words(item.Presenter)
+	name := words(p.Name)
+	position := words(p.Position)
+	isOfUnit := belongsTo(p, words(item.Unit))
 	bare := leadingHonorific().ReplaceAllString(named, " ")
 	if unit := anybodyOf().ReplaceAllString(bare, " "); strings.TrimSpace(unit) == "" {
 		return oneIf(isOfUnit)

@@ -40,7 +40,8 @@ func parseHeader(line string) []column {
 	var columns []column
 	known, chair := 0, -1
 	for cell := range strings.SplitSeq(strings.TrimRight(line, " \t"), "\t") {
-		c, name := otherColumn, text.LowerWithoutAccents(strings.Join(strings.Fields(cell), " "))
+		c := otherColumn
+		name := text.LowerWithoutAccents(strings.Join(strings.Fields(cell), " "))
 		for _, h := range columnHeadings {
 			if len(name) <= 60 && h.pattern().MatchString(name) {
 				c = h.column
@@ -70,7 +71,8 @@ func parseTable(lines []string) (entries []entry, ok bool) {
 	columns := parseHeader(lines[at])
 	for lines = lines[at+1:]; len(lines) > 0; {
 		if header := parseHeader(lines[0]); header != nil { // each day may have its own table
-			columns, lines = header, lines[1:]
+			columns = header
+			lines = lines[1:]
 			continue
 		}
 		var cells []string
@@ -167,7 +169,8 @@ func parseRow(cells []string, columns []column) (e entry) {
 		}
 	}
 	if style, rest := cutMarker(title); e.marker == noMarker || style == bullet {
-		e.marker, title = cmp.Or(e.marker, style), rest
+		e.marker = cmp.Or(e.marker, style)
+		title = rest
 	}
 	if e.marker == noMarker && columns[0] != numberColumn {
 		e.marker = arabic // a table without numbers has one level

@@ -62,7 +62,8 @@ func (t *draftStore) flush() {
 	defer t.writeMu.Unlock()
 	t.mu.Lock()
 	texts := t.unsavedTextByField
-	t.unsavedTextByField, t.timer = nil, nil
+	t.unsavedTextByField = nil
+	t.timer = nil
 	t.mu.Unlock()
 	for name, text := range texts {
 		if text == "" {
@@ -103,7 +104,8 @@ func New(d device.Host) *Service {
 func (svc *Service) onLoginStart(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	svc.drafts, svc.refused = &draftStore{area: login.UserCache}, nil
+	svc.drafts = &draftStore{area: login.UserCache}
+	svc.refused = nil
 	login.UserCache.LoadJSON(refusedRecord, &svc.refused)
 }
 

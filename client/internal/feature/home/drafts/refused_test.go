@@ -34,11 +34,13 @@ func TestTextOfARefusedCommandIsKeptUntilDiscarded(t *testing.T) {
 		if got := svc.RefusedTexts(); (len(got) == 1 && got[0].Text == text) != isKept {
 			t.Errorf("%T: %+v", command, got)
 		}
-		if svc.DiscardRefusedText("c"); len(svc.RefusedTexts()) > 0 {
+		svc.DiscardRefusedText("c")
+		if len(svc.RefusedTexts()) > 0 {
 			t.Errorf("%T stays", command)
 		}
 		svc.onCommandRefused(replica.RefusedCommand{ID: "c", Command: command})
-		if d.SimulateSignIn(); len(svc.RefusedTexts()) > 0 {
+		d.SimulateSignIn()
+		if len(svc.RefusedTexts()) > 0 {
 			t.Errorf("the next user sees %T", command)
 		}
 	}

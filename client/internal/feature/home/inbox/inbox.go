@@ -222,13 +222,17 @@ func taskRow(t *tasks.TaskRow) Row {
 	row.Title, _, _ = strings.Cut(t.Description, "\n")
 	switch {
 	case wasJustReturned(t):
-		row.Kind, row.Source = ReworkTask, t.Assigner.Name
+		row.Kind = ReworkTask
+		row.Source = t.Assigner.Name
 	case !t.NeedsAction:
-		row.Kind, row.Source = ReportOnTask, t.Assigner.Name
+		row.Kind = ReportOnTask
+		row.Source = t.Assigner.Name
 	case t.IsAssignee && t.State == task.Open:
-		row.Kind, row.Source = AcceptTask, t.Assigner.Name
+		row.Kind = AcceptTask
+		row.Source = t.Assigner.Name
 	case t.IsApprover && t.State == task.Submitted:
-		row.Kind, row.Due = ConfirmTask, time.Time{} // the deadline was the assignee's
+		row.Kind = ConfirmTask
+		row.Due = time.Time{} // the deadline was the assignee's
 	}
 	return row
 }
@@ -242,9 +246,12 @@ func (s Sources) updateRows() (out []Row) {
 			Meeting: e.MeetingID, Item: e.Item, Document: e.Document.ID}
 		switch e.Kind {
 		case agenda.UpdateKindSchedule:
-			row.Kind, row.Title, row.Source = ReadSchedule, e.MeetingTitle, datefmt.TimeAndDate(e.Starts.Local())
+			row.Kind = ReadSchedule
+			row.Title = e.MeetingTitle
+			row.Source = datefmt.TimeAndDate(e.Starts.Local())
 		case agenda.UpdateKindItem:
-			row.Kind, row.Title = ReadItem, e.ItemTitle
+			row.Kind = ReadItem
+			row.Title = e.ItemTitle
 		case agenda.UpdateKindVersion:
 			row.Kind = ReadVersion
 		}

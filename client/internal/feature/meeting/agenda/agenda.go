@@ -36,7 +36,9 @@ func New(d device.Host) *Service {
 func (svc *Service) onLoginStart(*device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	svc.lastPresentedItemByMeeting, svc.anchorMapsByVersionHashes, svc.anchorMapCount = map[string]meeting.ItemID{}, map[[2]string]*cachedAnchorMap{}, 0
+	svc.lastPresentedItemByMeeting = map[string]meeting.ItemID{}
+	svc.anchorMapsByVersionHashes = map[[2]string]*cachedAnchorMap{}
+	svc.anchorMapCount = 0
 }
 
 // onChange records the items in which the user is the presenter.

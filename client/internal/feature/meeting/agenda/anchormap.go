@@ -40,7 +40,8 @@ func (svc *Service) AnchorMap(meetingID string, layerID meeting.LayerID, oldVers
 		svc.anchorMapsByVersionHashes[key] = k
 	}
 	if isNew || k.Provisional && login.Session.HasFinalAnchorMap(ref, old.Hash) {
-		if k.Map, k.loaded = login.Session.CachedAnchorMap(ref, old.Hash); k.loaded {
+		k.Map, k.loaded = login.Session.CachedAnchorMap(ref, old.Hash)
+		if k.loaded {
 			svc.anchorMapCount++
 		}
 	}
@@ -54,11 +55,13 @@ func (svc *Service) AnchorMap(meetingID string, layerID meeting.LayerID, oldVers
 func (svc *Service) fetchAnchorMap(login *device.Login, ref session.DocumentRef, oldHash string, entry *cachedAnchorMap) {
 	m, err := login.Session.AnchorMap(login.Context, ref, oldHash)
 	svc.mu.Lock()
-	if entry.fetching = false; err != nil {
+	entry.fetching = false
+	if err != nil {
 		entry.retryAt = svc.device.Now().Add(anchorMapRetryDelay)
 		time.AfterFunc(anchorMapRetryDelay, svc.device.MarkChanged)
 	} else {
-		entry.Map, entry.loaded = m, true
+		entry.Map = m
+		entry.loaded = true
 		svc.anchorMapCount++
 	}
 	svc.mu.Unlock()

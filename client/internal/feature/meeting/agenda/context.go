@@ -118,9 +118,12 @@ func SyncStatusOf(v session.View) Status {
 	st := Status{ConnState: v.ConnState, PendingCommands: v.PendingCommandCount, CacheFailing: v.CacheFailing, RestoredTo: v.RestoreReport.BackupAt}
 	lacks := v.RestoreReport.MissingTitles
 	few := min(len(lacks), maxMissingTitlesShown)
-	st.ResentNotes, st.LostTitles, st.MoreLostCount = v.RestoreReport.ResentNoteCount, strings.Join(lacks[:few], "; "), len(lacks)-few
+	st.ResentNotes = v.RestoreReport.ResentNoteCount
+	st.LostTitles = strings.Join(lacks[:few], "; ")
+	st.MoreLostCount = len(lacks) - few
 	if v.EndErr != nil {
-		st.EndErrorCode, st.UpdateURL = device.TranslatableErrorCode(v.EndErr.Code), v.UpdateURL
+		st.EndErrorCode = device.TranslatableErrorCode(v.EndErr.Code)
+		st.UpdateURL = v.UpdateURL
 	}
 	return st
 }
@@ -139,10 +142,14 @@ func (c MeetingContext) BuildDocumentRow(item meeting.ItemID, d meeting.Document
 	row := DocumentRow{Item: item, ID: d.ID, Title: d.Title, Kind: d.Kind, FileName: v.Name, Hash: v.Hash, Version: v.Number,
 		PageCount: v.Pages, SizeBytes: v.Bytes, Progress: c.View.DownloadProgressByHash[v.Hash]}
 	row.Progress.TotalPages = v.Pages
-	row.UploadedAt, row.AddedAfterClose, row.IsErased = v.At, d.AddedAfterClose, c.View.Roster.ErasedFiles[v.Hash]
-	row.Handling, row.WithheldCode = d.Handling, c.View.WithheldCode(c.ID, item, d.Handling)
+	row.UploadedAt = v.At
+	row.AddedAfterClose = d.AddedAfterClose
+	row.IsErased = c.View.Roster.ErasedFiles[v.Hash]
+	row.Handling = d.Handling
+	row.WithheldCode = c.View.WithheldCode(c.ID, item, d.Handling)
 	if p, ok := c.View.Notes[c.ID].ReadingPosition(meeting.LayerID{Item: item, Document: d.ID}); ok {
-		row.LastReadPage, row.LastReadVersion = p.Page, max(p.Version, p.OtherVersions[0])
+		row.LastReadPage = p.Page
+		row.LastReadVersion = max(p.Version, p.OtherVersions[0])
 	}
 	if pos := PresentedPosition(c.State); pos.Item == item && pos.Place.Document == d.ID {
 		row.PresentedPage = pos.Place.Page
@@ -168,7 +175,8 @@ func (c MeetingContext) buildItemRowWithNumber(id meeting.ItemID, number string)
 		row.StateTranslationKey = messageKeyByItemState[meeting.Running]
 	}
 	row.ExceedsPlannedTime = row.PlannedTime > 0 && row.UsedTime > row.PlannedTime
-	row.AddedAfterInvitation, row.NotYetSeenByUser = !i.AddedAt.IsZero(), i.AddedAt.After(c.lastViewedAt()) && !c.lastViewedAt().IsZero()
+	row.AddedAfterInvitation = !i.AddedAt.IsZero()
+	row.NotYetSeenByUser = i.AddedAt.After(c.lastViewedAt()) && !c.lastViewedAt().IsZero()
 	content := c.State.Contents[id]
 	if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
 		row.ReasonPostponedOrWithdrawn = content.Reason
@@ -176,7 +184,8 @@ func (c MeetingContext) buildItemRowWithNumber(id meeting.ItemID, number string)
 	for _, d := range content.Documents {
 		row.Documents = append(row.Documents, c.BuildDocumentRow(id, d))
 	}
-	row.Votes, row.Conclusion = c.itemVotes(id), c.currentConclusion(id)
+	row.Votes = c.itemVotes(id)
+	row.Conclusion = c.currentConclusion(id)
 	return row
 }
 
@@ -189,7 +198,8 @@ func (i ItemRow) Redacted() ItemRow {
 // BuildItemRows builds the rows of the whole agenda.
 func (c MeetingContext) BuildItemRows() []ItemRow {
 	out := make([]ItemRow, 0, len(c.State.Agenda))
-	numbers, at := c.State.ItemNumbers(), map[meeting.ItemID]int{}
+	numbers := c.State.ItemNumbers()
+	at := map[meeting.ItemID]int{}
 	for n, id := range c.State.Agenda {
 		row := c.buildItemRowWithNumber(id, numbers[id])
 		at[id] = n
@@ -216,7 +226,9 @@ func (c MeetingContext) CurrentPresentation() PresentationView {
 	out := PresentationView{Position: pos, PresenterName: c.PersonName(content.Presenter), UserIsPresenter: c.ControlsPresentation(content)}
 	if d, ok := content.Document(pos.Place.Document); ok {
 		v, _ := d.Version(pos.Place.Version)
-		out.DocumentTitle, out.PageCount, out.HasNewerVersion = d.Title, v.Pages, d.LatestVersion().Number > v.Number
+		out.DocumentTitle = d.Title
+		out.PageCount = v.Pages
+		out.HasNewerVersion = d.LatestVersion().Number > v.Number
 	}
 	out.PresenterIsAbsent = content.Presenter != "" && !c.State.IsPresent(content.Presenter)
 	out.PageTurnUnsent = out.UserIsPresenter && HasDelayed(c, func(show meeting.ShowPage) bool { return show.Item == c.State.Current })
@@ -275,9 +287,15 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 	}
 	s := c.State
 	me := s.People[c.Me]
-	out.Title, out.Kind, out.Place, out.FormOfAddress = s.Title, s.Description.Kind, s.Place, s.Address
-	out.Phase, out.PhaseTranslationKey = s.Phase, c.phaseTranslationKey()
-	out.Starts, out.Ends, out.BreakEndsAt = s.Starts, s.Ends, s.ResumesAt
+	out.Title = s.Title
+	out.Kind = s.Description.Kind
+	out.Place = s.Place
+	out.FormOfAddress = s.Address
+	out.Phase = s.Phase
+	out.PhaseTranslationKey = c.phaseTranslationKey()
+	out.Starts = s.Starts
+	out.Ends = s.Ends
+	out.BreakEndsAt = s.ResumesAt
 	out.CancellationReason = s.Cancelled.Reason
 	if s.AwaitsSitting() && (len(s.Sittings) == 0 || s.Rescheduled.At.After(s.Sittings[len(s.Sittings)-1].Ended)) {
 		out.Rescheduled = s.Rescheduled
@@ -285,17 +303,20 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 	out.PresidingName = c.PersonName(s.Presiding)
 	out.BodyName = v.Roster.Org.Bodies[s.Body].Name
 	out.ParticipantCount = participantCount.Get(v.Memo, meetingID, s.People)
-	out.Items, out.CurrentItem = c.BuildItemRows(), s.Current
+	out.Items = c.BuildItemRows()
+	out.CurrentItem = s.Current
 	if n := len(s.Sittings); n > 0 && s.Sittings[n-1].Ended.IsZero() {
 		out.OpenedAt = s.Sittings[n-1].Started
 	}
 	out.Me = me
 	out.IsChair = s.MayChair(c.Me) || me.HasRole(meeting.Chair)
 	out.IsDeputyChair = out.IsChair && IsSittingInProgress(s.Phase) && !s.MayChair(c.Me)
-	out.HasSeveralSittings, out.SittingCount = len(s.Sittings) > 1 || s.Phase == meeting.Adjourned, len(s.Sittings)
+	out.HasSeveralSittings = len(s.Sittings) > 1 || s.Phase == meeting.Adjourned
+	out.SittingCount = len(s.Sittings)
 	out.IsSecretary = me.HasRole(meeting.Secretary)
 	out.IsProjector = me.HasRole(meeting.Projector)
-	out.Invitation, out.CheckIn = c.invitation(), c.checkIn()
+	out.Invitation = c.invitation()
+	out.CheckIn = c.checkIn()
 	out.CurrentItemHidden = c.IsCurrentItemHidden()
 	out.Presenting = c.CurrentPresentation()
 	return out

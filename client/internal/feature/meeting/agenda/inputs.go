@@ -15,7 +15,11 @@ import (
 // meeting, except what changes often: the items' contents, the roll call, ink, the secretariat's data and the time.
 func (c MeetingContext) ForPeople() MeetingContext {
 	s := c.State
-	s.Contents, s.Attendance, s.Layers, s.Secretariat, s.Scripts = nil, nil, nil, nil, nil
+	s.Contents = nil
+	s.Attendance = nil
+	s.Layers = nil
+	s.Secretariat = nil
+	s.Scripts = nil
 	return MeetingContext{View: session.View{Me: c.View.Me, Roster: c.View.Roster, Memo: c.View.Memo}, ID: c.ID, State: s, Me: c.Me}
 }
 
@@ -23,8 +27,11 @@ func (c MeetingContext) ForPeople() MeetingContext {
 // That suffices to try the commands on people and votes.
 func (c MeetingContext) ForDecisions() MeetingContext {
 	out := c.ForPeople()
-	out.State.Attendance, out.State.Contents, out.lacksPages = c.State.Attendance, c.State.Contents, true
-	if out.lacksBallots = c.lacksBallots; !c.lacksPages {
+	out.State.Attendance = c.State.Attendance
+	out.State.Contents = c.State.Contents
+	out.lacksPages = true
+	out.lacksBallots = c.lacksBallots
+	if !c.lacksPages {
 		out.State.Contents = firstEqualContents.Get(c.View.Memo, c.ID, contentsWithoutPages.Get(c.View.Memo, c.ID, c.State.Contents))
 	}
 	return out
@@ -34,7 +41,8 @@ func (c MeetingContext) ForDecisions() MeetingContext {
 // stays equal while they arrive.
 func (c MeetingContext) WithoutBallots() MeetingContext {
 	out := c.ForDecisions()
-	if out.lacksBallots = true; !c.lacksBallots {
+	out.lacksBallots = true
+	if !c.lacksBallots {
 		out.State.Contents = firstEqualContents.Get(c.View.Memo, c.ID+" without ballots", contentsWithoutBallots.Get(c.View.Memo, c.ID, out.State.Contents))
 	}
 	return out
@@ -45,7 +53,8 @@ type contents = map[meeting.ItemID]meeting.Content
 var contentsWithoutPages = memo.New("contents", func(all contents) contents {
 	all = maps.Clone(all)
 	for id, c := range all {
-		c.Shown, c.FurthestPages = meeting.PageRef{}, nil
+		c.Shown = meeting.PageRef{}
+		c.FurthestPages = nil
 		all[id] = c
 	}
 	return all
@@ -56,7 +65,9 @@ var contentsWithoutBallots = memo.New("contents without ballots", func(all conte
 	for id, c := range all {
 		for i, v := range c.Votes {
 			if v.State == meeting.AcceptingBallots {
-				v.Voted, v.Entered, v.Choices = meeting.PersonSet{}, meeting.PersonSet{}, meeting.PersonMap[poll.Ballot]{}
+				v.Voted = meeting.PersonSet{}
+				v.Entered = meeting.PersonSet{}
+				v.Choices = meeting.PersonMap[poll.Ballot]{}
 				c.Votes = slices.Clone(c.Votes)
 				c.Votes[i] = v
 			}

@@ -37,11 +37,14 @@ func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
 		row := ItemVote{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question}
 		switch {
 		case v.State == meeting.Announced && len(v.Result.Options) > 0 && c.State.Contents[item].MatterOf(v).Counts(v.ID):
-			row.ResultAnnounced, row.Verdict, row.ResultText = true, v.Result.Verdict, c.InTerms(v.VerdictSentence(v.Result))
+			row.ResultAnnounced = true
+			row.Verdict = v.Result.Verdict
+			row.ResultText = c.InTerms(v.VerdictSentence(v.Result))
 		case v.State == meeting.AcceptingBallots && v.Plan.InAdvance && c.State.MayVote(c.Me, item, v):
 			row.IsUnsent = c.HasPendingBallot(item, v.ID)
 			row.UserGaveOpinion = v.Voted.Has(c.Me) || row.IsUnsent
-			row.NeedsOpinion, row.Deadline = !row.UserGaveOpinion && (v.Deadline.IsZero() || c.Now.Before(v.Deadline)), v.Deadline
+			row.NeedsOpinion = !row.UserGaveOpinion && (v.Deadline.IsZero() || c.Now.Before(v.Deadline))
+			row.Deadline = v.Deadline
 		case !v.Plan.InAdvance && !v.WasAnnounced() && !v.State.IsVoid() && c.State.Phase != meeting.Closed:
 			row.IsUndecided = true
 		default:
@@ -97,19 +100,26 @@ func (c MeetingContext) HasPendingVoteCommand(item meeting.ItemID, vote meeting.
 		of := at
 		switch cmd := p.Command.(type) {
 		case meeting.PoseVote:
-			of.item, of.vote = cmd.Item, cmd.Vote
+			of.item = cmd.Item
+			of.vote = cmd.Vote
 		case meeting.OpenVote:
-			of.item, of.vote = cmd.Item, cmd.Vote
+			of.item = cmd.Item
+			of.vote = cmd.Vote
 		case meeting.CloseVote:
-			of.item, of.vote = cmd.Item, cmd.Vote
+			of.item = cmd.Item
+			of.vote = cmd.Vote
 		case meeting.AnnulVote:
-			of.item, of.vote = cmd.Item, cmd.Vote
+			of.item = cmd.Item
+			of.vote = cmd.Vote
 		case meeting.AnnounceVote:
-			of.item, of.vote = cmd.Item, cmd.Vote
+			of.item = cmd.Item
+			of.vote = cmd.Vote
 		case meeting.EnterManualTally:
-			of.item, of.vote = cmd.Item, cmd.Vote
+			of.item = cmd.Item
+			of.vote = cmd.Vote
 		case meeting.CorrectManualTally:
-			of.item, of.vote = cmd.Item, cmd.Vote
+			of.item = cmd.Item
+			of.vote = cmd.Vote
 		default:
 			return false
 		}

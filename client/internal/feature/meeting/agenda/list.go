@@ -18,9 +18,13 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	now := v.Now(deviceTime)
 	out := MeetingsView{Status: SyncStatusOf(v), Me: device.NewPersonRow(v.Me), Loaded: v.MeetingListLoaded, CanCreate: v.Me.IsSecretary(), Maintenance: maintenanceAlerts(v)}
 	year, month, day := now.Local().Date()
-	out.CanAdminister, out.Today = v.Me.Admin, time.Date(year, month, day, 0, 0, 0, 0, time.Local)
-	out.AdministersUnit, out.UnitInvitations, out.RoomRequests = v.Roster.Org.AdministersAny(v.Me.ID), v.UnitInvitations, v.RoomRequests
-	out.ExportRequests, out.NeedsSetup = v.ExportRequests, v.Me.Admin && len(v.Roster.Org.IssuingBody("").Documents) == 0
+	out.CanAdminister = v.Me.Admin
+	out.Today = time.Date(year, month, day, 0, 0, 0, 0, time.Local)
+	out.AdministersUnit = v.Roster.Org.AdministersAny(v.Me.ID)
+	out.UnitInvitations = v.UnitInvitations
+	out.RoomRequests = v.RoomRequests
+	out.ExportRequests = v.ExportRequests
+	out.NeedsSetup = v.Me.Admin && len(v.Roster.Org.IssuingBody("").Documents) == 0
 	in := listInput{Listed: v.MeetingList, OtherRooms: v.OtherRoomMeetings, People: v.Roster.People, Me: v.Me.ID,
 		Minute: now.Truncate(time.Minute), Loaded: map[string]loadedMeeting{}}
 	for id := range v.Meetings {
@@ -29,7 +33,9 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 		}
 	}
 	rows := groupedMeetings.Get(v.Memo, "", in)
-	out.Running, out.Upcoming, out.Past = rows.Running, rows.Upcoming, rows.Past
+	out.Running = rows.Running
+	out.Upcoming = rows.Upcoming
+	out.Past = rows.Past
 	out.AutoOpenID = meetingIDToAutoOpen(out)
 	return out
 }
@@ -60,7 +66,8 @@ var groupedMeetings = memo.New("meeting list", func(in listInput) (out MeetingsV
 		case IsSittingInProgress(row.Phase):
 			out.Running = append(out.Running, row)
 		case wasNeverOpened(row, now):
-			row.Missed, row.PhaseKey = true, "meetings.not_opened"
+			row.Missed = true
+			row.PhaseKey = "meetings.not_opened"
 			out.Past = append(out.Past, row)
 		case row.CancellationReason != "" && (row.StartsToday || row.Starts.After(now)):
 			out.Upcoming = append(out.Upcoming, row)
@@ -84,15 +91,19 @@ func (in listInput) rows() []MeetingRow {
 	out := make([]MeetingRow, 0, len(in.Listed)+len(in.OtherRooms))
 	for _, m := range in.Listed {
 		row := NewMeetingRow(m, in.Minute)
-		row.Invitation, row.TakenOver = invitationFromSummary(m), in.recentTakeover(m)
+		row.Invitation = invitationFromSummary(m)
+		row.TakenOver = in.recentTakeover(m)
 		if loaded, ok := in.Loaded[m.ID]; ok {
-			row.PendingOpinions, row.Invitation, row.Unseen = loaded.PendingOpinions, loaded.Invitation, loaded.Unseen
+			row.PendingOpinions = loaded.PendingOpinions
+			row.Invitation = loaded.Invitation
+			row.Unseen = loaded.Unseen
 		}
 		out = append(out, row)
 	}
 	for _, e := range in.OtherRooms {
 		row := NewMeetingRow(e.Meeting, in.Minute)
-		row.OtherRoom, row.Invitation = e.Room, invitationFromSummary(e.Meeting)
+		row.OtherRoom = e.Room
+		row.Invitation = invitationFromSummary(e.Meeting)
 		if !strings.Contains(row.Place, e.Room.Name) {
 			row.Place = strings.TrimPrefix(row.Place+", "+e.Room.Name, ", ")
 		}
@@ -135,7 +146,8 @@ func NewMeetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
 		row.PhaseKey = discardedMessageKey
 	}
 	if m.Cancelled != "" {
-		row.PhaseKey, row.CancellationReason = cancelledMessageKey, m.Cancelled
+		row.PhaseKey = cancelledMessageKey
+		row.CancellationReason = m.Cancelled
 	}
 	for _, f := range m.Roles {
 		row.Roles = append(row.Roles, meeting.Role(f))

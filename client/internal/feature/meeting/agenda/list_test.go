@@ -25,7 +25,8 @@ func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
 	seen := func() (ids, places []string, all MeetingsView) {
 		all = meetingsView(v, agendatest.CommandTime)
 		for _, m := range all.Upcoming {
-			ids, places = append(ids, m.ID), append(places, m.Place)
+			ids = append(ids, m.ID)
+			places = append(places, m.Place)
 		}
 		return ids, places, all
 	}
@@ -36,7 +37,8 @@ func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
 	if want := []string{"", "Hội trường tầng 2, UBND phường Đông Sơn", "Phòng họp A", "UBND phường Đông Sơn"}; !slices.Equal(places, want) {
 		t.Errorf("places: %q", places)
 	}
-	if m := all.Upcoming[1]; m.IsInCurrentRoom() || m.OtherRoom != ward || !m.StartsToday || m.Invitation.Answer.Reply != "coming" || !all.Upcoming[0].IsInCurrentRoom() {
+	m := all.Upcoming[1]
+	if m.IsInCurrentRoom() || m.OtherRoom != ward || !m.StartsToday || m.Invitation.Answer.Reply != "coming" || !all.Upcoming[0].IsInCurrentRoom() {
 		t.Errorf("elsewhere: %+v", m)
 	}
 	if all.AutoOpenID != "" {

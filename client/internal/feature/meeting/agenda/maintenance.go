@@ -72,12 +72,16 @@ func (a MaintenanceAlerts) NeedsAdministrator() bool {
 }
 
 func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
-	out.LostTitles, out.Clock = v.RestoreReport.MissingTitles, clockAlert(v)
+	out.LostTitles = v.RestoreReport.MissingTitles
+	out.Clock = clockAlert(v)
 	u := v.Maintenance
 	if u == nil {
 		return out
 	}
-	out.PINGuessing, out.AuditAlert, out.RecoverySheet, out.LogMismatch = u.Guessing, u.AuditAlert, u.RecoverySheet, u.LogMismatch
+	out.PINGuessing = u.Guessing
+	out.AuditAlert = u.AuditAlert
+	out.RecoverySheet = u.RecoverySheet
+	out.LogMismatch = u.LogMismatch
 	for _, id := range u.Guessed {
 		if p, ok := v.Roster.People[meeting.PersonID(id)]; ok {
 			out.PINGuessingTargets = append(out.PINGuessingTargets, p.Name)
@@ -86,7 +90,10 @@ func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
 	if u.Backup != "" {
 		out.BackupMessageKey = BackupMessageKey(u.Backup)
 	}
-	out.LastBackup, out.DamagedDocuments, out.BallotsLost, out.CertificateDeadline = u.LastBackup, len(u.Damaged), u.Ballots, u.Certificate
+	out.LastBackup = u.LastBackup
+	out.DamagedDocuments = len(u.Damaged)
+	out.BallotsLost = u.Ballots
+	out.CertificateDeadline = u.Certificate
 	for _, m := range v.Meetings {
 		for _, c := range m.Contents {
 			for _, d := range c.Documents {

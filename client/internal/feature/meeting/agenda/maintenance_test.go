@@ -17,7 +17,8 @@ func TestMaintenanceAlerts(t *testing.T) {
 	if got := maintenanceAlerts(session.View{}); got.BackupMessageKey != "" || got.DamagedDocuments > 0 || got.BallotsLost {
 		t.Errorf("with no problems: %+v", got)
 	}
-	a, b := strings.Repeat("a", 64), strings.Repeat("b", 64)
+	a := strings.Repeat("a", 64)
+	b := strings.Repeat("b", 64)
 	content := meeting.Content{Documents: []meeting.Document{{Title: "Tờ trình", Versions: []meeting.Version{{Hash: a}, {Hash: "newer"}}}, {Title: "Phụ lục", Versions: []meeting.Version{{Hash: "c"}}}}}
 	last := time.Date(2026, 12, 18, 3, 0, 0, 0, time.UTC)
 	v := session.View{

@@ -21,7 +21,8 @@ func (c MeetingContext) InTerms(p poll.Phrase) poll.Phrase {
 	if c.State.Address != meeting.Deputy {
 		return p
 	}
-	p.Key, p.Args = cmp.Or(councilKeys[p.Key], p.Key), slices.Clone(p.Args)
+	p.Key = cmp.Or(councilKeys[p.Key], p.Key)
+	p.Args = slices.Clone(p.Args)
 	for i, arg := range p.Args {
 		if inner, ok := arg.(poll.Phrase); ok {
 			p.Args[i] = c.InTerms(inner)

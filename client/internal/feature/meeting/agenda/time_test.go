@@ -64,7 +64,8 @@ func TestSpeechClock(t *testing.T) {
 			t.Errorf("after %v: %v left, want %v", after, got, want)
 		}
 	}
-	if s.Limit = 0; s.InLastMinute(s.Since) {
+	s.Limit = 0
+	if s.InLastMinute(s.Since) {
 		t.Error("a speech without a limit has a last minute")
 	}
 }

@@ -72,7 +72,8 @@ func (svc *Service) ReadingList() ReadingListView {
 // Updates lists the changes since the user last viewed each loaded upcoming meeting, earliest meeting first. A document
 // or version that came after their first view stays until they open it.
 func (svc *Service) Updates() (out []ReadingListEntry) {
-	v, now := svc.device.SessionView(), svc.device.Now()
+	v := svc.device.SessionView()
+	now := svc.device.Now()
 	for _, m := range slices.Backward(v.MeetingList) {
 		if meeting.Phase(m.Phase) == meeting.Closed {
 			continue
@@ -146,13 +147,15 @@ func (c MeetingContext) lastViewedAt() time.Time { return c.View.Notes[c.ID].Las
 // updatesSinceLastView lists the changes since the user last viewed the meeting. It returns nil for a meeting that was
 // never viewed, because the whole meeting is then marked as new.
 func (c MeetingContext) updatesSinceLastView() []ReadingListEntry {
-	since, firstView := c.lastViewedAt(), c.View.Notes[c.ID].FirstSeenAt()
+	since := c.lastViewedAt()
+	firstView := c.View.Notes[c.ID].FirstSeenAt()
 	if since.IsZero() {
 		return nil
 	}
 	var out []ReadingListEntry
 	add := func(kind UpdateKind, when time.Time, e ReadingListEntry) {
-		e.Kind, e.ChangedAt = kind, when
+		e.Kind = kind
+		e.ChangedAt = when
 		out = append(out, e)
 	}
 	numbers := c.State.ItemNumbers()
@@ -191,7 +194,9 @@ func (c MeetingContext) updatesSinceLastView() []ReadingListEntry {
 func (c MeetingContext) newReadingListEntry(item meeting.ItemID, numbers map[meeting.ItemID]string) ReadingListEntry {
 	e := ReadingListEntry{MeetingID: c.ID, MeetingTitle: c.State.Title, Starts: c.State.Starts}
 	if item != "" {
-		e.Item, e.ItemNumber, e.ItemTitle = item, numbers[item], c.State.ItemDetails(item).Title
+		e.Item = item
+		e.ItemNumber = numbers[item]
+		e.ItemTitle = c.State.ItemDetails(item).Title
 	}
 	return e
 }
@@ -213,7 +218,8 @@ func (c MeetingContext) priorityDocuments() []ReadingListEntry {
 				continue
 			}
 			e := c.newReadingListEntry(id, numbers)
-			e.Document, e.UserResponsibility = row, duty
+			e.Document = row
+			e.UserResponsibility = duty
 			out = append(out, e)
 		}
 	}
@@ -221,7 +227,8 @@ func (c MeetingContext) priorityDocuments() []ReadingListEntry {
 }
 
 func (c MeetingContext) userResponsibilityForItem(item meeting.ItemID) ItemResponsibility {
-	i, me := c.State.Items[item], c.State.People[c.Me]
+	i := c.State.Items[item]
+	me := c.State.People[c.Me]
 	switch {
 	case c.State.ItemDetails(item).Reporter == c.Me && c.Me != "":
 		return ResponsibilityToReport
@@ -236,7 +243,8 @@ func (c MeetingContext) userResponsibilityForItem(item meeting.ItemID) ItemRespo
 }
 
 func (c MeetingContext) startedDocuments() (out []ReadingListEntry) {
-	notes, numbers := c.View.Notes[c.ID], c.State.ItemNumbers()
+	notes := c.View.Notes[c.ID]
+	numbers := c.State.ItemNumbers()
 	for _, id := range c.State.Agenda {
 		for _, d := range c.State.Contents[id].Documents {
 			layer := meeting.LayerID{Item: id, Document: d.ID}
@@ -246,7 +254,9 @@ func (c MeetingContext) startedDocuments() (out []ReadingListEntry) {
 			}
 			if row := c.BuildDocumentRow(id, d); row.HasOpenedLatest() && !row.isReadToEnd() && !row.IsWithdrawn() {
 				e := c.newReadingListEntry(id, numbers)
-				e.Document, e.ChangedAt, e.NotedPages = row, position.At, len(notes.Layer(layer).PagesWithStrokes())
+				e.Document = row
+				e.ChangedAt = position.At
+				e.NotedPages = len(notes.Layer(layer).PagesWithStrokes())
 				out = append(out, e)
 			}
 		}

@@ -48,7 +48,8 @@ func (c MeetingContext) WaitingForChair() WaitingForChair {
 	out.CountedItem, out.IsTallied = s.ItemBeingCounted()
 	if s.Current == "" {
 		for _, q := range s.OpenQuestions(c.Me) {
-			if out.QuestionsElsewhere++; out.QuestionItem == "" && s.Items[q.Item].State == meeting.Done {
+			out.QuestionsElsewhere++
+			if out.QuestionItem == "" && s.Items[q.Item].State == meeting.Done {
 				out.QuestionItem = q.Item
 			}
 		}
@@ -56,8 +57,10 @@ func (c MeetingContext) WaitingForChair() WaitingForChair {
 	}
 	content := s.Contents[s.Current]
 	queue := content.Floor.Requests
-	out.ItemNumber, out.RequestsToSpeak = s.ItemNumber(s.Current), len(queue)
-	out.Questions, out.PresenterRequests = len(s.OpenQuestions(c.Me)), len(content.PresenterRequests)
+	out.ItemNumber = s.ItemNumber(s.Current)
+	out.RequestsToSpeak = len(queue)
+	out.Questions = len(s.OpenQuestions(c.Me))
+	out.PresenterRequests = len(content.PresenterRequests)
 	out.QuestionsElsewhere = max(0, out.Questions-content.Floor.CountOpenQuestions())
 	if len(queue) > 0 {
 		out.NextSpeaker = c.PersonName(queue[0].Person)
@@ -73,7 +76,9 @@ func (c MeetingContext) WaitingForChair() WaitingForChair {
 		}
 	}
 	if v, ok := content.ActiveVote(); ok && !v.Plan.InAdvance {
-		out.VoteOpen, out.VotedCount, out.VoterCount = true, c.Voted(s.Current, v).Len(), len(v.Roll.Voters)
+		out.VoteOpen = true
+		out.VotedCount = c.Voted(s.Current, v).Len()
+		out.VoterCount = len(v.Roll.Voters)
 	}
 	return out
 }
@@ -94,7 +99,8 @@ func (svc *Service) WaitingForChair() WaitingForChair {
 // the user has opened on the screen.
 func (svc *Service) IsInOtherSitting(meetingID string) bool {
 	login := svc.device.CurrentLogin()
-	v, now := svc.device.SessionView(), svc.device.Now()
+	v := svc.device.SessionView()
+	now := svc.device.Now()
 	return isInOtherSitting(NewMeetingContext(v, meetingID, now), func(id string) bool { return login != nil && login.IsMeetingDisplayed(id) })
 }
 

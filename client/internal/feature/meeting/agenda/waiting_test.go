@@ -52,7 +52,9 @@ func TestEarlierQuestionWaitsWithoutHoldingTheItem(t *testing.T) {
 }
 
 func TestOtherMeetingsDoNotInterruptASitting(t *testing.T) {
-	sitting, absent, later := newSitting(t), newSitting(t), agendatest.New(t)
+	sitting := newSitting(t)
+	absent := newSitting(t)
+	later := agendatest.New(t)
 	absent.MustExecute("van", meeting.RecordPresence{People: []meeting.PersonID{"ngan"}, As: attendance.Absent})
 	later.MustExecute("van", meeting.Publish{})
 	for name, c := range map[string]struct {

@@ -125,7 +125,9 @@ func (svc *Service) download(ctx context.Context, s *session.Server, export prot
 	if session.CodeOf(err) == session.CodeNetwork || errors.Is(err, context.Canceled) {
 		err = device.NewError(cmp.Or(export.Code, CodeInterrupted))
 	}
-	if export.State, export.Code = protocol.ExportDone, device.ErrorCode(err); err != nil {
+	export.State = protocol.ExportDone
+	export.Code = device.ErrorCode(err)
+	if err != nil {
 		export.State = protocol.ExportFailed
 	}
 	svc.update(View{ExportStatus: export}, export.ID)
@@ -141,7 +143,8 @@ func (svc *Service) WatchExport(export protocol.ExportStatus, download func(url 
 		download(s.BaseURL() + protocol.DownloadExport.At(export.ID).Path)
 		final, _ := svc.poll(ctx, s, export)
 		if final.State != protocol.ExportDone {
-			final.State, final.Code = protocol.ExportFailed, cmp.Or(final.Code, CodeInterrupted)
+			final.State = protocol.ExportFailed
+			final.Code = cmp.Or(final.Code, CodeInterrupted)
 		}
 		svc.update(View{ExportStatus: final}, export.ID)
 	}, func(error) {}) // the user has signed out
@@ -165,7 +168,9 @@ func (svc *Service) poll(ctx context.Context, s *session.Server, last protocol.E
 		if err != nil || status.State == protocol.ExportReady {
 			continue
 		}
-		if last, aliveAt = status, time.Now(); !(View{ExportStatus: status}).IsActive() {
+		last = status
+		aliveAt = time.Now()
+		if !(View{ExportStatus: status}).IsActive() {
 			return last, nil
 		}
 		svc.update(View{status, svc.CurrentExport().CanCancel}, status.ID)
@@ -190,7 +195,8 @@ func (svc *Service) start(v View, cancel context.CancelFunc) bool {
 	if svc.view.IsActive() {
 		return false
 	}
-	svc.view, svc.cancel = v, cancel
+	svc.view = v
+	svc.cancel = cancel
 	return true
 }
 

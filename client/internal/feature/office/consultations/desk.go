@@ -40,7 +40,8 @@ func (d Desk) Draft(id string) Draft {
 	s := d.device.SessionView().Meetings[id]
 	out := Draft{Body: s.Body, PlanConsultation: meeting.PlanConsultation{Title: s.Title, Note: s.Consultation.Note, Workdays: cmp.Or(s.Consultation.Workdays, DefaultWorkdays)}}
 	for _, v := range s.ConsultationQuestions() {
-		out.Questions, out.Rule = append(out.Questions, v.Plan.Question), v.Plan.Poll.Rule
+		out.Questions = append(out.Questions, v.Plan.Question)
+		out.Rule = v.Plan.Poll.Rule
 	}
 	for _, who := range slices.Sorted(maps.Keys(s.People)) {
 		if s.People[who].HasRole(meeting.Chair) {
@@ -74,7 +75,8 @@ func (d Desk) Rules(body org.BodyID) (out []poll.Rule) {
 func (d Desk) Save(id string, f Draft) (string, error) {
 	if id == "" {
 		id = uuid.NewString()
-		if err := d.device.Submit(id, meeting.Create{Description: meeting.Description{Title: f.Title, Purpose: meeting.ForOpinions, Body: f.Body}}); err != nil {
+		err := d.device.Submit(id, meeting.Create{Description: meeting.Description{Title: f.Title, Purpose: meeting.ForOpinions, Body: f.Body}})
+		if err != nil {
 			return "", err
 		}
 		d.device.OpenMeeting(id)
@@ -86,7 +88,8 @@ func (d Desk) Save(id string, f Draft) (string, error) {
 	}
 	return id, d.changePeople(id, []meeting.PersonID{f.Leader, f.Chairman}, func(p meeting.Participant) meeting.Participant {
 		p.Roles = slices.DeleteFunc(slices.Clone(p.Roles), func(r meeting.Role) bool { return r == meeting.Chair })
-		if p.Chairman = p.Person == f.Chairman; p.Chairman {
+		p.Chairman = p.Person == f.Chairman
+		if p.Chairman {
 			p.Member = true
 		}
 		if p.Person == f.Leader {
@@ -107,13 +110,15 @@ func (d Desk) SetMembers(id string, members []meeting.PersonID) error {
 
 // UseBodyMembers makes the current members and Chairman of a draft's body those of the draft.
 func (d Desk) UseBodyMembers(id string) error {
-	v, roles := d.device.SessionView(), map[meeting.PersonID]org.Role{}
+	v := d.device.SessionView()
+	roles := map[meeting.PersonID]org.Role{}
 	for _, m := range v.Meetings[id].BodyMembers(v.Roster, v.Now(d.device.Now())) {
 		roles[m.Person] = m.Role
 	}
 	return d.changePeople(id, slices.Collect(maps.Keys(roles)), func(p meeting.Participant) meeting.Participant {
 		role, isMember := roles[p.Person]
-		p.Member, p.Chairman = isMember, role == org.Chairman
+		p.Member = isMember
+		p.Chairman = role == org.Chairman
 		return p
 	})
 }
@@ -148,7 +153,8 @@ func (d Desk) changePeople(id string, added []meeting.PersonID, change func(meet
 // the given meeting. A result is offered again if its meeting was called off, or its item was removed from this one.
 func (d Desk) Offers(meetingID string) (out []Row) {
 	v := d.device.SessionView()
-	now, target := v.Now(d.device.Now()), v.Meetings[meetingID]
+	now := v.Now(d.device.Now())
+	target := v.Meetings[meetingID]
 	for _, m := range v.NonMeetings {
 		status := m.Consultation
 		isCalledOff := slices.ContainsFunc(v.MeetingList, func(o protocol.MeetingSummary) bool {

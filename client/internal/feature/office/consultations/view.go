@@ -144,24 +144,35 @@ func (v View) IsDraft() bool {
 
 // BuildView returns the view of the consultation in c.
 func BuildView(c agenda.MeetingContext) View {
-	s, out := c.State, View{Status: agenda.SyncStatusOf(c.View), UnavailableErrorCode: device.TranslatableErrorCode(c.View.ErrorCodeByDeniedMeeting[c.ID])}
+	s := c.State
+	out := View{Status: agenda.SyncStatusOf(c.View), UnavailableErrorCode: device.TranslatableErrorCode(c.View.ErrorCodeByDeniedMeeting[c.ID])}
 	content, loaded := s.Contents[meeting.ConsultationItem]
 	if !loaded || s.Purpose != meeting.ForOpinions {
 		return out
 	}
 	me := s.People[c.Me]
-	out.Loaded, out.Consultation, out.Stage = true, s.Consultation, s.ConsultationStage()
-	out.Title, out.CancelReason, out.ApproverName = s.Title, cmp.Or(s.Cancelled.Reason, s.Discarded.Reason), c.PersonName(s.Consultation.Sent.By)
-	if out.Deadline, out.Reminded = s.Ends, c.RemindedAt(); out.Sent.At.IsZero() {
+	out.Loaded = true
+	out.Consultation = s.Consultation
+	out.Stage = s.ConsultationStage()
+	out.Title = s.Title
+	out.CancelReason = cmp.Or(s.Cancelled.Reason, s.Discarded.Reason)
+	out.ApproverName = c.PersonName(s.Consultation.Sent.By)
+	out.Deadline = s.Ends
+	out.Reminded = c.RemindedAt()
+	if out.Sent.At.IsZero() {
 		out.Deadline = meeting.ConsultationDeadline(c.View.Roster.DaysOff, c.Now, out.Workdays)
 	}
-	out.IsSecretary, out.IsLeader = me.HasRole(meeting.Secretary), me.HasRole(meeting.Chair)
+	out.IsSecretary = me.HasRole(meeting.Secretary)
+	out.IsLeader = me.HasRole(meeting.Chair)
 	hasOpened := slices.ContainsFunc(content.Votes, func(v meeting.Voting) bool { return !v.Opened.IsZero() }) // in another stream than Sent
 	out.IsAsked = me.Member && !out.Sent.At.IsZero() && hasOpened && content.RecusalReason(c.Me) == ""
-	out.AcceptsAnswers, out.HasAnswered, out.IsUnsent = s.AcceptsAnswers(c.CalendarTime()), s.HasAnswered(c.Me), hasUnsentCommand(c)
+	out.AcceptsAnswers = s.AcceptsAnswers(c.CalendarTime())
+	out.HasAnswered = s.HasAnswered(c.Me)
+	out.IsUnsent = hasUnsentCommand(c)
 	out.Answer, _ = s.Inboxes[c.Me].Answers.Find(c.Me, false)
 	out.LateAnswer, _ = s.Inboxes[c.Me].Answers.Find(c.Me, true)
-	out.Members, out.DiffersFromBody = buildMembers(c), s.DiffersFromBody(c.View.Roster, c.Now)
+	out.Members = buildMembers(c)
+	out.DiffersFromBody = s.DiffersFromBody(c.View.Roster, c.Now)
 	out.LacksMemberList = c.BodyDoubt() == meeting.NoMemberList
 	for _, r := range content.Recusals {
 		if s.People[r.Person].Member {
@@ -169,7 +180,8 @@ func BuildView(c agenda.MeetingContext) View {
 		}
 	}
 	if by := s.TakenOver.By; out.IsSecretary && by != "" && by != c.Me {
-		out.TakenOverBy, out.TakenOverAt = c.PersonName(by), s.TakenOver.At
+		out.TakenOverBy = c.PersonName(by)
+		out.TakenOverAt = s.TakenOver.At
 	}
 	out.CanClose = (out.IsSecretary || out.IsLeader) && out.Stage == meeting.StageOpen && len(s.AwaitedMembers(c.View.Roster.RemovedPersonIDs)) == 0
 	for _, d := range content.Documents {
@@ -186,7 +198,8 @@ func BuildView(c agenda.MeetingContext) View {
 				q.Opinions = append(q.Opinions, Opinion{m.Name, b})
 			}
 		}
-		out.Questions, out.Rule = append(out.Questions, q), v.WithCurrentRule(c.View.Roster, s.Body).Plan.Poll.Rule
+		out.Questions = append(out.Questions, q)
+		out.Rule = v.WithCurrentRule(c.View.Roster, s.Body).Plan.Poll.Rule
 	}
 	return out
 }

@@ -39,15 +39,26 @@ type Exposure struct {
 // and later versions of the original do not reach the copy. Let the user confirm an Exposure that widens first.
 func (svc *Service) Copy(from Source, to Place) (meeting.DocumentID, error) {
 	v := svc.device.SessionView()
-	s, id := v.Meetings[from.MeetingID], meeting.DocumentID(uuid.NewString())
+	s := v.Meetings[from.MeetingID]
+	id := meeting.DocumentID(uuid.NewString())
 	c := meeting.AttachDocument{Item: to.Item, Document: id}
 	if d, ok := s.Contents[from.Item].Document(from.Document); ok {
 		file := d.LatestVersion()
-		c.Title, c.Type, c.Hash, c.Name, c.Pages, c.Bytes = d.Title, d.Kind, file.Hash, file.Name, file.Pages, file.Bytes
+		c.Title = d.Title
+		c.Type = d.Kind
+		c.Hash = file.Hash
+		c.Name = file.Name
+		c.Pages = file.Pages
+		c.Bytes = file.Bytes
 	} else if issued, ok := findIssued(s, v.Me.ID, from.OfficialHash); ok {
-		file, title := issued.LatestFile(), []rune(s.OfficialTitleWithSubject(issued)+" · "+s.Title)
-		c.Title, c.Source = string(title[:min(len(title), meeting.MaxTitle)]), from.MeetingID
-		c.Hash, c.Name, c.Pages, c.Bytes = file.Hash, protocol.OfficialFileName(s, issued), file.Pages, file.Bytes
+		file := issued.LatestFile()
+		title := []rune(s.OfficialTitleWithSubject(issued) + " · " + s.Title)
+		c.Title = string(title[:min(len(title), meeting.MaxTitle)])
+		c.Source = from.MeetingID
+		c.Hash = file.Hash
+		c.Name = protocol.OfficialFileName(s, issued)
+		c.Pages = file.Pages
+		c.Bytes = file.Bytes
 	} else {
 		return "", device.NewError(meeting.NotFound)
 	}
@@ -66,7 +77,8 @@ func findIssued(s meeting.State, who meeting.PersonID, hash string) (meeting.Off
 // Exposure returns who would gain access to a file through Copy.
 func (svc *Service) Exposure(from Source, to Place) (out Exposure) {
 	v := svc.device.SessionView()
-	source, target := v.Meetings[from.MeetingID], v.Meetings[to.MeetingID]
+	source := v.Meetings[from.MeetingID]
+	target := v.Meetings[to.MeetingID]
 	isPublic := source.Purpose == meeting.ForLibrary && !source.Items[from.Item].Restricted
 	if isPublic {
 		return out
@@ -75,7 +87,8 @@ func (svc *Service) Exposure(from Source, to Place) (out Exposure) {
 		target.Phase = meeting.Published // the participants get access then
 	}
 	excluded := v.Roster.ExcludedFromLibrary()
-	source.ExcludedFromLibrary, target.ExcludedFromLibrary = excluded, excluded
+	source.ExcludedFromLibrary = excluded
+	target.ExcludedFromLibrary = excluded
 	for _, p := range agenda.RosterPeople(v) {
 		mayRead := source.MaySeeItem(p.ID, from.Item)
 		if from.Document == "" {

@@ -122,7 +122,8 @@ func (svc *Service) buildShelf(v session.View, id string, purpose meeting.Purpos
 		Loaded: c.State.Exists() || v.MeetingListLoaded && !isListed, UsedBytes: c.State.UsedBytes(), QuotaBytes: purpose.QuotaBytes()}
 	out.CanEdit = out.Loaded && (out.IsPrivate || v.Me.IsSecretary())
 	out.CanUpload = out.CanEdit && isListed
-	byParent, uploads := map[meeting.ItemID][]Folder{}, svc.uploader.UploadsFor(id)
+	byParent := map[meeting.ItemID][]Folder{}
+	uploads := svc.uploader.UploadsFor(id)
 	for _, item := range c.State.Agenda {
 		// A restricted folder has no title until its stream has arrived.
 		if f := buildFolder(c, item, uploads); c.State.MaySeeItem(c.Me, item) && f.Title != "" {

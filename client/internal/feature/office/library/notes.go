@@ -38,7 +38,8 @@ func (svc *Service) Notes(offset int, done func(NoteList, error)) {
 }
 
 func cachedNotes(s *session.Session) NoteList {
-	v, out := s.View(), NoteList{CachedOnly: true}
+	v := s.View()
+	out := NoteList{CachedOnly: true}
 	for _, summary := range slices.Concat(v.NonMeetings, v.MeetingList) {
 		m, _ := s.CachedMeeting(summary.ID)
 		source := notesummary.Source{State: m, Person: v.Me.ID, Notes: s.CachedNotes(summary.ID), Erased: v.Roster.ErasedFiles}

@@ -109,8 +109,10 @@ func assigneeCandidates(room roster.State, item meeting.AgendaItem) []roster.Per
 // ParseTaskSentence extracts the assignee, helpers and deadline from a sentence that the user is typing. The source
 // argument says where the task comes from. Values that are not found are empty.
 func (svc *Service) ParseTaskSentence(sentence string, source task.Source) (assignee meeting.PersonID, helpers []meeting.PersonID, dueDate string) {
-	v, today := svc.device.SessionView(), svc.today()
-	if all := task.ProposeFromConclusion(sentence, assigneeCandidates(v.Roster, v.Meetings[source.Meeting].Items[source.Item]), today); len(all) > 0 {
+	v := svc.device.SessionView()
+	today := svc.today()
+	all := task.ProposeFromConclusion(sentence, assigneeCandidates(v.Roster, v.Meetings[source.Meeting].Items[source.Item]), today)
+	if len(all) > 0 {
 		return all[0].Assignee, all[0].Helpers, all[0].Due
 	}
 	return "", nil, task.ParseDueDate(sentence, today)

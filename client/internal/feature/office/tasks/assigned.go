@@ -68,7 +68,8 @@ func (svc *Service) AssignedTasks(query AssignedTaskQuery) []TaskGroup {
 		name := groupNameOf(r, query.GroupBy, titles)
 		at := slices.IndexFunc(out, func(g TaskGroup) bool { return g.Name == name })
 		if at < 0 {
-			at, out = len(out), append(out, TaskGroup{Name: name})
+			at = len(out)
+			out = append(out, TaskGroup{Name: name})
 		}
 		out[at].Rows = append(out[at].Rows, r)
 		if r.Overdue {

@@ -68,10 +68,12 @@ func TestUnreadTasks(t *testing.T) {
 		d.Wait()
 	}
 	a = New(d, nil)
-	if a.Board(); len(a.RemovedTasks()) != 1 {
+	a.Board()
+	if len(a.RemovedTasks()) != 1 {
 		t.Error("the removed task is not kept until it is dismissed")
 	}
-	if a.DismissRemovedTask("soon"); len(a.RemovedTasks()) != 0 {
+	a.DismissRemovedTask("soon")
+	if len(a.RemovedTasks()) != 0 {
 		t.Error("the dismissed task is still listed")
 	}
 }
@@ -115,10 +117,12 @@ func TestCanAssignTasks(t *testing.T) {
 	if !New(devicetest.New(t, v, now), nil).CanAssignTasks() {
 		t.Error("a chair cannot assign tasks")
 	}
-	v.MeetingList, v.Me.Admin = nil, true
+	v.MeetingList = nil
+	v.Me.Admin = true
 	v.Roster.People = map[roster.PersonID]roster.Person{"van": {ID: "van", Name: "Lê Văn"}, "tc": {ID: "tc", Name: "Sở Tài chính"}, "wall": {ID: "wall", Kind: roster.KindProjector}}
 	a := New(devicetest.New(t, v, now), nil)
-	if g := a.TaskAssignOptions(); !g.CanAssignInOwnName || len(g.People) != 2 || len(g.RecentAssignees) != 1 || g.RecentAssignees[0].ID != "van" {
+	g := a.TaskAssignOptions()
+	if !g.CanAssignInOwnName || len(g.People) != 2 || len(g.RecentAssignees) != 1 || g.RecentAssignees[0].ID != "van" {
 		t.Errorf("%+v", g)
 	}
 	if lead, _, due := a.ParseTaskSentence("Sở Tài chính báo cáo trước ngày 5/2", task.Source{}); lead != "tc" || due != "2027-02-05" {

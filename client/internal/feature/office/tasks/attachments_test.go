@@ -28,7 +28,8 @@ func (s *fakeUploader) CancelUpload(string)             {}
 // A task step, such as a progress report, is sent exactly once, after its last attachment is uploaded. If the step is
 // rejected, the user can send it again.
 func TestStepIsSentAfterItsUploads(t *testing.T) {
-	d, files := devicetest.New(t, sampleView(), now), &fakeUploader{}
+	d := devicetest.New(t, sampleView(), now)
+	files := &fakeUploader{}
 	a := New(d, files)
 	for _, name := range []string{"a.pdf", "b.pdf", "c.pdf"} {
 		a.AttachToStep("step", desk.File{Name: name})
@@ -64,7 +65,8 @@ func TestStepIsSentAfterItsUploads(t *testing.T) {
 }
 
 func TestOmissionsOfAnAttachmentAreReported(t *testing.T) {
-	d, files := devicetest.New(t, sampleView(), now), &fakeUploader{}
+	d := devicetest.New(t, sampleView(), now)
+	files := &fakeUploader{}
 	a := New(d, files)
 	a.AttachToStep("step", desk.File{Name: "a.docx"})
 	a.AttachToStep("step", desk.File{Name: "b.pdf"})

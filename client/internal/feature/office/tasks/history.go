@@ -58,7 +58,9 @@ func (svc *Service) TaskOrigin(id task.ID) Origin {
 	out := Origin{Document: x.Source.Title}
 	at := slices.IndexFunc(v.MeetingList, func(m protocol.MeetingSummary) bool { return m.ID == x.Source.Meeting })
 	if x.Source.Meeting != "" && at >= 0 {
-		out.Title, out.Meeting, out.Item = v.MeetingList[at].Title, x.Source.Meeting, x.Source.Item
+		out.Title = v.MeetingList[at].Title
+		out.Meeting = x.Source.Meeting
+		out.Item = x.Source.Item
 	}
 	return out
 }

@@ -27,7 +27,8 @@ type meetingTasks struct {
 // It returns the last known list, and fetches a newer one in the background. isLoaded is false until the server has answered.
 func (svc *Service) MeetingTasks(meetingID string) (rows []TaskRow, isLoaded bool) {
 	svc.mu.Lock()
-	entry, now := svc.meetingTasks[meetingID], svc.device.Now()
+	entry := svc.meetingTasks[meetingID]
+	now := svc.device.Now()
 	if entry == nil {
 		entry = &meetingTasks{}
 		svc.meetingTasks[meetingID] = entry
@@ -35,7 +36,8 @@ func (svc *Service) MeetingTasks(meetingID string) (rows []TaskRow, isLoaded boo
 	known := *entry
 	isDue := !entry.isPending && now.Sub(entry.requestedAt).Abs() >= meetingTasksMaxAge
 	if isDue {
-		entry.isPending, entry.requestedAt = true, now
+		entry.isPending = true
+		entry.requestedAt = now
 	}
 	svc.mu.Unlock()
 	if isDue {
@@ -56,8 +58,10 @@ func (svc *Service) fetchMeetingTasks(meetingID string, entry *meetingTasks) {
 	device.FetchInBackground(svc.device, func(got protocol.MeetingTasks, err error) {
 		svc.mu.Lock()
 		hasChanged := err == nil && (!entry.isLoaded || !reflect.DeepEqual(got.Tasks, entry.tasks))
-		if entry.isPending = false; hasChanged {
-			entry.tasks, entry.isLoaded = got.Tasks, true
+		entry.isPending = false
+		if hasChanged {
+			entry.tasks = got.Tasks
+			entry.isLoaded = true
 		}
 		svc.mu.Unlock()
 		if hasChanged {
@@ -75,8 +79,11 @@ func (svc *Service) findMeetingTask(id task.ID) (found task.Task, ok bool) {
 	defer svc.mu.Unlock()
 	var newest time.Time
 	for _, entry := range svc.meetingTasks {
-		if at := slices.IndexFunc(entry.tasks, func(t task.Task) bool { return t.ID == id }); at >= 0 && (!ok || entry.requestedAt.After(newest)) {
-			found, ok, newest = entry.tasks[at], true, entry.requestedAt
+		at := slices.IndexFunc(entry.tasks, func(t task.Task) bool { return t.ID == id })
+		if at >= 0 && (!ok || entry.requestedAt.After(newest)) {
+			found = entry.tasks[at]
+			ok = true
+			newest = entry.requestedAt
 		}
 	}
 	return found, ok

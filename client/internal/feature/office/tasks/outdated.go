@@ -38,7 +38,8 @@ func revisionOf(t task.Task, revisions []meeting.Conclusion, parse sentenceParse
 	d := TaskDraft{Revises: t.ID, Description: t.Description, Source: t.Source}
 	if t.IsOutdated(revisions) {
 		d.Source.Conclusion = len(revisions)
-		before, after := task.Sentences(revisions[t.Source.Conclusion-1].Text), task.Sentences(revisions[len(revisions)-1].Text)
+		before := task.Sentences(revisions[t.Source.Conclusion-1].Text)
+		after := task.Sentences(revisions[len(revisions)-1].Text)
 		origin := mostSimilar(before, t.Description, 0.2)
 		revised := mostSimilar(after, origin, 0.5)
 		if revised != "" && mostSimilar(before, revised, 0.5) == origin && revised != origin && len(task.Sentences(t.Description)) == 1 {
@@ -70,7 +71,8 @@ func proposedDue(conclusion, sentence, today string) string {
 func mostSimilar(sentences []string, to string, minimum float64) (out string) {
 	for _, s := range sentences {
 		if similarity := wordSimilarity(s, to); similarity >= minimum {
-			out, minimum = s, similarity
+			out = s
+			minimum = similarity
 		}
 	}
 	return out

@@ -51,7 +51,8 @@ func (m *seenTaskTracker) newSeenPredicate(login *device.Login, v session.View, 
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.login != login {
-		m.login, m.saved = login, savedReadState{}
+		m.login = login
+		m.saved = savedReadState{}
 		if !login.UserCache.LoadJSON(readStateRecordName, &m.saved) || m.saved.Since.IsZero() {
 			m.saved = savedReadState{Since: now}
 			m.runAsync(m.save)
@@ -132,10 +133,12 @@ func (svc *Service) TakeTaskAlerts() (alerts Alerts) {
 	for _, x := range svc.seenTasks.takeTasksNeedingAlert(s) {
 		alerts.ChangedTasks = append(alerts.ChangedTasks, s.buildRow(x))
 	}
-	if alerts.RemovedTasks = svc.seenTasks.takeRemovedTasks(s.view); len(alerts.RemovedTasks) > 0 {
+	alerts.RemovedTasks = svc.seenTasks.takeRemovedTasks(s.view)
+	if len(alerts.RemovedTasks) > 0 {
 		svc.device.MarkChanged()
 	}
-	if alerts.Reminders = svc.Reminders(); len(alerts.Reminders) > 0 {
+	alerts.Reminders = svc.Reminders()
+	if len(alerts.Reminders) > 0 {
 		svc.MarkRemindersShown()
 	}
 	return alerts
@@ -195,7 +198,8 @@ func (m *seenTaskTracker) takeRemovedTasks(v session.View) (out []task.Task) {
 
 // RemovedTasks returns the tasks of earlier Alerts.RemovedTasks that the user has not dismissed on this device.
 func (svc *Service) RemovedTasks() (out []task.Task) {
-	m, login := &svc.seenTasks, svc.device.CurrentLogin()
+	m := &svc.seenTasks
+	login := svc.device.CurrentLogin()
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.login != login { // the state is the previous user's

@@ -21,7 +21,8 @@ type Reminder struct {
 // Reminders returns the reminders that became due since the last call of MarkRemindersShown on this device, most urgent
 // first. A new device returns no reminders until the next morning.
 func (svc *Service) Reminders() []Reminder {
-	v, login := svc.device.SessionView(), svc.device.CurrentLogin()
+	v := svc.device.SessionView()
+	login := svc.device.CurrentLogin()
 	if login == nil || !v.TasksLoaded {
 		return nil
 	}

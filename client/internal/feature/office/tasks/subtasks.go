@@ -31,9 +31,12 @@ func (svc *Service) SubtaskAssignOptions(parent task.ID) AssignOptions {
 	v := svc.device.SessionView()
 	x, exists := v.Tasks.Task(parent)
 	options := svc.TaskAssignOptions()
-	options.CanAssign, options.CanAssignInOwnName, options.ChairsUserMayAssignFor = exists && canAssignSubtasks(x, v.Me.ID), true, nil
+	options.CanAssign = exists && canAssignSubtasks(x, v.Me.ID)
+	options.CanAssignInOwnName = true
+	options.ChairsUserMayAssignFor = nil
 	no := func(p device.PersonRow) bool { return p.ID == v.Me.ID || x.IsInAssignerChain(p.ID) }
-	options.People, options.RecentAssignees = slices.DeleteFunc(options.People, no), slices.DeleteFunc(options.RecentAssignees, no)
+	options.People = slices.DeleteFunc(options.People, no)
+	options.RecentAssignees = slices.DeleteFunc(options.RecentAssignees, no)
 	return options
 }
 

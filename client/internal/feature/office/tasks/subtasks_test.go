@@ -39,7 +39,8 @@ func TestAssignSubtasks(t *testing.T) {
 	if a.CanAssignTasks() {
 		t.Fatal("invalid setup: the user can already assign tasks")
 	}
-	if g := a.SubtaskAssignOptions("soon"); !g.CanAssign || len(g.ChairsUserMayAssignFor) > 0 || !slices.Equal(names(g.People), []task.PersonID{"binh", "van"}) {
+	g := a.SubtaskAssignOptions("soon")
+	if !g.CanAssign || len(g.ChairsUserMayAssignFor) > 0 || !slices.Equal(names(g.People), []task.PersonID{"binh", "van"}) {
 		t.Errorf("%+v", g)
 	}
 	for _, id := range []task.ID{"done", "theirs", "nothing"} {

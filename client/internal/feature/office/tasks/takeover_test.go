@@ -14,7 +14,8 @@ import (
 // it.
 func TestCanTakeOver(t *testing.T) {
 	left := task.Party{Person: "tuong", Name: "Tưởng", RemovedAt: now}
-	me, van := task.Party{Person: "ngan", Name: "Ngân"}, task.Party{Person: "van", Name: "Vân"}
+	me := task.Party{Person: "ngan", Name: "Ngân"}
+	van := task.Party{Person: "van", Name: "Vân"}
 	all := task.NewList(
 		task.Task{ID: "written", Description: "x", Assigner: left, Clerk: "ngan", Assignee: van, State: task.Accepted, AssignedAt: now},
 		task.Task{ID: "helps", Description: "x", Assigner: left, Helpers: []task.Party{me}, Assignee: van, State: task.Accepted, AssignedAt: now},
@@ -22,7 +23,8 @@ func TestCanTakeOver(t *testing.T) {
 		task.Task{ID: "there", Description: "x", Assigner: van, Helpers: []task.Party{me}, Assignee: van, State: task.Accepted, AssignedAt: now})
 	for _, desk := range []bool{true, false} {
 		v := sampleView()
-		v.Tasks, v.Me.Admin = all, desk
+		v.Tasks = all
+		v.Me.Admin = desk
 		a := New(devicetest.New(t, v, now), nil)
 		for _, x := range all.All() {
 			r, _ := a.Task(x.ID)

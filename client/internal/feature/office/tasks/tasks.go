@@ -140,7 +140,8 @@ func (svc *Service) Task(id task.ID) (TaskRow, bool) {
 	if exists {
 		return s.buildRow(x), true
 	}
-	if x, exists = svc.findMeetingTask(id); exists {
+	x, exists = svc.findMeetingTask(id)
+	if exists {
 		return s.buildReadOnlyRow(x), true
 	}
 	return TaskRow{}, false
@@ -181,11 +182,13 @@ func (s taskRowContext) buildRow(t task.Task) TaskRow {
 	if t.IsFinished() {
 		return r
 	}
-	r.CanAssignSubtasks, r.CanTakeOver = canAssignSubtasks(t, me), canTakeOver(t, s.view.Me)
+	r.CanAssignSubtasks = canAssignSubtasks(t, me)
+	r.CanTakeOver = canTakeOver(t, s.view.Me)
 	asked := !t.Question.IsZero() || !t.Extension.IsZero() || !t.Reassignment.IsZero()
 	r.NeedsAction = r.IsApprover && (t.State == task.Submitted || asked || r.NeedsRevision || !t.Assignee.RemovedAt.IsZero()) || r.IsAssignee && t.State == task.Open || r.CanTakeOver
 	if left, due := task.WorkdaysLeft(t, s.workdays, s.today); due {
-		r.DaysFromDeadline, r.Overdue = max(left, -left), left < 0 && t.State != task.Submitted
+		r.DaysFromDeadline = max(left, -left)
+		r.Overdue = left < 0 && t.State != task.Submitted
 	}
 	return r
 }

@@ -110,7 +110,8 @@ func TestSuggestConclusionTasks(t *testing.T) {
 		t.Fatalf("%+v", all)
 	}
 	v.Tasks = task.Apply(task.List{}, task.Event{By: "van", At: agendatest.CommandTime, Body: task.Assigned{Ref: task.Ref{Task: "t"}, Description: all[0].Description, Source: all[0].Source, Assigner: task.Party{Person: "tuong"}, Assignee: task.Party{Person: "tc"}}})
-	if left := New(devicetest.New(t, v, agendatest.CommandTime), nil).SuggestConclusionTasks("m", "1"); len(left) != 1 || left[0].Assignee != "nv" {
+	left := New(devicetest.New(t, v, agendatest.CommandTime), nil).SuggestConclusionTasks("m", "1")
+	if len(left) != 1 || left[0].Assignee != "nv" {
 		t.Errorf("after the first was given: %+v", left)
 	}
 	if !New(devicetest.New(t, v, agendatest.CommandTime), nil).HasUnassignedTasks("m", "1") {
@@ -137,7 +138,8 @@ func TestRestrictedConclusionSuggestsOnlyPeopleWhoMaySeeIt(t *testing.T) {
 	if len(all) != 2 || all[0].Assignee != "" || all[1].Assignee != "ngan" {
 		t.Fatalf("%+v", all)
 	}
-	if lead, helpers, _ := a.ParseTaskSentence("Giao Sở Tài chính phối hợp với Sở Nội vụ rà soát", all[0].Source); lead == "tc" || len(helpers) > 0 && helpers[0] != "ngan" {
+	lead, helpers, _ := a.ParseTaskSentence("Giao Sở Tài chính phối hợp với Sở Nội vụ rà soát", all[0].Source)
+	if lead == "tc" || len(helpers) > 0 && helpers[0] != "ngan" {
 		t.Errorf("%q, %q", lead, helpers)
 	}
 }

@@ -70,7 +70,8 @@ func (v View) actions(acceptsSubmission bool) (main, other []Action) {
 	}
 	for _, a := range wanted {
 		if at := slices.Index(other, a); at >= 0 {
-			main, other = append(main, a), slices.Delete(other, at, at+1)
+			main = append(main, a)
+			other = slices.Delete(other, at, at+1)
 		}
 	}
 	return main, other
@@ -82,8 +83,11 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 			out = append(out, a)
 		}
 	}
-	secretary, chair := v.Viewer.IsSecretary, v.Viewer.IsChair
-	frozen, submitted, approved := !v.Approved.At.IsZero(), v.State == official.Submitted, v.State == official.Approved
+	secretary := v.Viewer.IsSecretary
+	chair := v.Viewer.IsChair
+	frozen := !v.Approved.At.IsZero()
+	submitted := v.State == official.Submitted
+	approved := v.State == official.Approved
 	needsNumber := v.Ref.Type.IsNumbered() && v.Number == ""
 	sealed := slices.ContainsFunc(v.Signatures, func(s official.Signature) bool { return s.Role == official.Seal })
 	allow(ActionEdit, secretary, !frozen, v.IsGenerated)

@@ -11,7 +11,9 @@ func TestSecretaryIsOfferedATimestampUntilTheSignaturesAreComplete(t *testing.T)
 	for _, v := range []View{{}, {LacksTimestamp: true}, {LacksValidationData: true}} {
 		for _, v.Viewer.IsSecretary = range []bool{false, true} {
 			v.State = official.Issued
-			if got, want := slices.Contains(v.allowedActions(false), ActionTimestamp), v.Viewer.IsSecretary && (v.LacksTimestamp || v.LacksValidationData); got != want {
+			got := slices.Contains(v.allowedActions(false), ActionTimestamp)
+			want := v.Viewer.IsSecretary && (v.LacksTimestamp || v.LacksValidationData)
+			if got != want {
 				t.Errorf("offered: %t, for %+v", got, v)
 			}
 		}
@@ -21,7 +23,11 @@ func TestSecretaryIsOfferedATimestampUntilTheSignaturesAreComplete(t *testing.T)
 func TestOfficeThatSignsOnPaperIsOfferedPaperFirst(t *testing.T) {
 	for kind, want := range map[official.Kind]Action{official.Minutes: ActionNumber, official.AttendanceList: ActionAttachScan} {
 		v := View{usesPaper: true, SignerRole: official.Seal}
-		v.Ref.Type, v.State, v.Step, v.Viewer.IsSecretary, v.MissingSignatures = kind, official.Approved, official.StepSign, true, []official.SignerRole{official.Seal}
+		v.Ref.Type = kind
+		v.State = official.Approved
+		v.Step = official.StepSign
+		v.Viewer.IsSecretary = true
+		v.MissingSignatures = []official.SignerRole{official.Seal}
 		if main, _ := v.actions(true); main[0] != want {
 			t.Errorf("%s: %v, want %s first", kind, main, want)
 		}

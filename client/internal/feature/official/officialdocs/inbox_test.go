@@ -35,7 +35,8 @@ func TestIssuedDocumentIsUnreadUntilOpenedOrOld(t *testing.T) {
 		issued(official.Notice, 3), issued(official.Minutes, 2), issued(official.Invitation, 1), issued(official.Resolution, -1),
 	}}}}, now)
 	svc := New(d)
-	if d.SimulateSignIn(); len(svc.Unread()) != 2 {
+	d.SimulateSignIn()
+	if len(svc.Unread()) != 2 {
 		t.Fatalf("got %+v", svc.Unread())
 	}
 	svc.Document("m", meeting.OfficialRef{Type: official.Notice})

@@ -45,7 +45,8 @@ func (svc *Service) outdatedSubmissions() (out []InboxEntry) {
 // isOutdated returns the server's last answer about a submitted file, and asks again in the background if that is old.
 func (svc *Service) isOutdated(view session.View, t Target) bool {
 	svc.mu.Lock()
-	check, now := svc.submissions[t], svc.device.Now()
+	check := svc.submissions[t]
+	now := svc.device.Now()
 	if check == nil {
 		check = &submissionCheck{}
 		svc.submissions[t] = check
@@ -53,7 +54,8 @@ func (svc *Service) isOutdated(view session.View, t Target) bool {
 	last := *check
 	isDue := isInSync(view) && (now.Sub(last.requestedAt).Abs() >= submissionCheckInterval || !last.tasks.SharesStorageWith(view.Tasks))
 	if isDue {
-		check.requestedAt, check.tasks = now, view.Tasks
+		check.requestedAt = now
+		check.tasks = view.Tasks
 	} else if !isInSync(view) { // the user's command may change the text
 		check.requestedAt = time.Time{}
 	}

@@ -62,7 +62,8 @@ func New(d device.Host) *Service {
 func (svc *Service) onLoginStart(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	svc.cached, svc.readHashes = nil, nil
+	svc.cached = nil
+	svc.readHashes = nil
 	clear(svc.submissions)
 	login.UserCache.LoadJSON(readRecord, &svc.readHashes)
 }
@@ -110,7 +111,8 @@ func (svc *Service) Document(meetingID string, ref meeting.OfficialRef) View {
 	if fetch != nil {
 		device.FetchInBackground(svc.device, func(status protocol.OfficialStatus, err error) {
 			svc.mu.Lock()
-			if fetch.errorCode = device.ErrorCode(err); err == nil {
+			fetch.errorCode = device.ErrorCode(err)
+			if err == nil {
 				fetch.status = status
 			}
 			if fetch.status.Document.Latest().State == official.Submitted { // its text may change while the chair reads it
@@ -150,7 +152,8 @@ func (svc *Service) lookUpStatus(c agenda.MeetingContext, ref meeting.OfficialRe
 	if svc.cached == nil || svc.cached.meetingID != c.ID || svc.cached.ref != ref {
 		svc.cached = &cachedStatus{meetingID: c.ID, ref: ref, stale: true}
 	}
-	document, remarks := c.State.OfficialDocument(ref), len(c.State.Secretariat[ref.Item].Remarks)
+	document := c.State.OfficialDocument(ref)
+	remarks := len(c.State.Secretariat[ref.Item].Remarks)
 	notice, _, isReceived := receivedNotice(c, ref)
 	switch {
 	case !isInSync(c.View) || !isReceived && c.State.OfficialViewer(c.Me, ref) == official.Viewer{}:
@@ -205,15 +208,18 @@ func (svc *Service) Return(t Target, reason string, marks ...ink.Stroke) error {
 	if official.MarksSize(marks...) > official.MaxMarksSize {
 		return specificError(&meeting.Refusal{Code: meeting.TooMany, What: "marks"})
 	}
-	cmd, size := meeting.ReturnOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, Reason: reason}, 0
+	cmd := meeting.ReturnOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, Reason: reason}
+	size := 0
 	for _, s := range marks {
 		if size > 0 && size+official.MarksSize(s) > maxMarksPerCommand {
 			if err := svc.submitCommand(t, cmd); err != nil {
 				return err
 			}
-			cmd.Marks, size = nil, 0
+			cmd.Marks = nil
+			size = 0
 		}
-		cmd.Marks, size = append(cmd.Marks, s), size+official.MarksSize(s)
+		cmd.Marks = append(cmd.Marks, s)
+		size = size + official.MarksSize(s)
 	}
 	return svc.submitCommand(t, cmd)
 }

@@ -19,7 +19,8 @@ func BuildVacancies(c agenda.MeetingContext) (out []Vacancy) {
 		return nil
 	}
 	for _, v := range c.State.Vacancies(c.View.Roster.RemovedPersonIDs) {
-		latest, item := c.State.OfficialDocument(v.Ref).Latest(), c.State.Items[v.Ref.Item]
+		latest := c.State.OfficialDocument(v.Ref).Latest()
+		item := c.State.Items[v.Ref.Item]
 		if v.Role == meeting.Chair && latest.IsFrozen() {
 			continue
 		}

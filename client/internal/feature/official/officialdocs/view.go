@@ -149,7 +149,8 @@ func BuildRows(c agenda.MeetingContext) (out []Row) {
 		if !visible {
 			continue
 		}
-		row, item := buildRow(c, ref, v), c.State.Items[ref.Item]
+		row := buildRow(c, ref, v)
+		item := c.State.Items[ref.Item]
 		if ref.Item != "" && row.State == "" && row.Step == official.StepSubmit && !item.WasDiscussed() {
 			row.Step = official.StepNone // an item that was never discussed needs no minutes of its own
 		}
@@ -162,7 +163,8 @@ func BuildRows(c agenda.MeetingContext) (out []Row) {
 
 // shownVersion returns the version that View.Row describes.
 func shownVersion(c agenda.MeetingContext, ref meeting.OfficialRef) (v official.Version, visible bool) {
-	doc, viewer := c.State.OfficialDocument(ref), c.State.OfficialViewer(c.Me, ref)
+	doc := c.State.OfficialDocument(ref)
+	viewer := c.State.OfficialViewer(c.Me, ref)
 	if viewer.IsSecretary || viewer.IsChair || viewer.Signs(doc.Latest()) || viewer.IsMember && doc.Latest().AcceptsComments(c.CalendarTime()) {
 		return doc.Latest(), true
 	}
@@ -184,7 +186,8 @@ func buildRow(c agenda.MeetingContext, ref meeting.OfficialRef, v official.Versi
 		row.CommentsUntil = v.CommentsUntil
 	}
 	if ref.Item != "" {
-		row.ItemNumber, row.ItemTitle = c.State.ItemNumber(ref.Item), c.State.ItemDetails(ref.Item).Title
+		row.ItemNumber = c.State.ItemNumber(ref.Item)
+		row.ItemTitle = c.State.ItemDetails(ref.Item).Title
 	}
 	return row
 }
@@ -198,7 +201,9 @@ func BuildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	// The device does not get the meeting, so the server's answer takes its place.
 	c.State = meeting.State{Description: meeting.Description{Title: title}, Phase: meeting.Closed, Official: official.Documents{status.Document}}
 	out := buildView(c, ref, status)
-	out.Step, out.Subject, out.IsExternal = status.Step, notice.Subject, true
+	out.Step = status.Step
+	out.Subject = notice.Subject
+	out.IsExternal = true
 	out.MainActions, out.OtherActions = out.actions(false)
 	return out
 }
@@ -206,18 +211,27 @@ func BuildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol.OfficialStatus) View {
 	out := View{Status: agenda.SyncStatusOf(c.View), MeetingTitle: c.State.Title, Loaded: c.State.Exists(), InSync: isInSync(c.View)}
 	v, visible := shownVersion(c, ref)
-	if out.Ref = ref; !visible {
+	out.Ref = ref
+	if !visible {
 		return out
 	}
 	milestone := func(a official.Action) Milestone { return Milestone{c.PersonName(a.By), a.At} }
-	out.Visible, out.Row, out.Viewer = true, buildRow(c, ref, v), c.State.OfficialViewer(c.Me, ref)
-	out.Approved, out.Issued = milestone(v.Approved), milestone(v.Issued)
+	out.Visible = true
+	out.Row = buildRow(c, ref, v)
+	out.Viewer = c.State.OfficialViewer(c.Me, ref)
+	out.Approved = milestone(v.Approved)
+	out.Issued = milestone(v.Issued)
 	if v.State != official.Draft {
 		out.Submitted = milestone(v.Submitted)
 	}
-	out.MissingSignatures, out.Signers, out.HasScan = v.MissingSignatures(ref.Type), v.Signers, v.Scan.Hash != ""
-	out.LacksTimestamp, out.LacksValidationData, out.Extension = v.LacksTimestamp(), v.LacksValidationData(), v.Extension
-	out.ScanPages, out.ApprovedPages = v.Scan.Pages, v.File.Pages
+	out.MissingSignatures = v.MissingSignatures(ref.Type)
+	out.Signers = v.Signers
+	out.HasScan = v.Scan.Hash != ""
+	out.LacksTimestamp = v.LacksTimestamp()
+	out.LacksValidationData = v.LacksValidationData()
+	out.Extension = v.Extension
+	out.ScanPages = v.Scan.Pages
+	out.ApprovedPages = v.File.Pages
 	for _, r := range v.Revisions {
 		out.Signatures = append(out.Signatures, r.Signatures...)
 	}
@@ -235,21 +249,30 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	}
 	out.Marks, out.MarkedHash = marksOn(v, status)
 	out.markOutdated(status.Outdated && status.Document.Latest().File == v.File, c.State.AcceptsOfficialSubmission(ref))
-	out.UnknownSerialYear, out.StatedSerial = status.UnknownSerialYear, status.StatedSerial
-	out.NextSerial, out.CanMail, out.Blanks, out.HasTemplate = status.NextSerial, status.Mail, status.Blanks, status.HasTemplate
-	out.Addressees, out.Source = status.Addressees, status.Source
+	out.UnknownSerialYear = status.UnknownSerialYear
+	out.StatedSerial = status.StatedSerial
+	out.NextSerial = status.NextSerial
+	out.CanMail = status.Mail
+	out.Blanks = status.Blanks
+	out.HasTemplate = status.HasTemplate
+	out.Addressees = status.Addressees
+	out.Source = status.Source
 	_, adopted, _ := c.State.AdoptedText(ref)
-	out.Settings, out.AdoptedVersion = c.State.OfficialDocument(ref).Settings, adopted.Number
+	out.Settings = c.State.OfficialDocument(ref).Settings
+	out.AdoptedVersion = adopted.Number
 	out.Issuing = c.State.OfficialIssuing(ref, c.View.Roster, org.DateOf(c.Now))
 	if (out.Viewer.IsSecretary || out.Viewer.IsChair) && !v.IsFrozen() && out.IsGenerated {
-		out.OpenConclusions, out.LacksQuorumAtOpening = openConclusions(c, ref), reachedQuorumLate(c.State, ref)
+		out.OpenConclusions = openConclusions(c, ref)
+		out.LacksQuorumAtOpening = reachedQuorumLate(c.State, ref)
 	}
 	out.fillWarnings(c, v)
-	out.omittedAssignees, out.skippedItems = status.OmittedAssignees, status.SkippedItems
+	out.omittedAssignees = status.OmittedAssignees
+	out.skippedItems = status.SkippedItems
 	if v.State != official.Draft && status.Document.Latest().File == v.File {
 		out.changedFigures = status.ChangedFigures
 	}
-	out.SignerRole, out.TellersSign = out.signerRole(v), tellersSign(c.State, ref)
+	out.SignerRole = out.signerRole(v)
+	out.TellersSign = tellersSign(c.State, ref)
 	out.usesPaper = out.TellersSign || slices.ContainsFunc(c.State.Official, hasScan)
 	out.MainActions, out.OtherActions = out.actions(c.State.AcceptsOfficialSubmission(ref))
 	return out
@@ -279,7 +302,8 @@ func reachedQuorumLate(s meeting.State, ref meeting.OfficialRef) bool {
 		atOpening, attended := 0, 0
 		for who, a := range s.AttendanceAt(n + 1) {
 			if s.People[who].Member && a.InRoom {
-				if attended++; a.AtOpening {
+				attended++
+				if a.AtOpening {
 					atOpening++
 				}
 			}
@@ -318,7 +342,8 @@ func (v View) UnapprovedItemNumbers() (out []string) {
 func marksOn(v official.Version, status protocol.OfficialStatus) (marks []ink.Stroke, hash string) {
 	for _, r := range status.Remarks {
 		if len(r.Marks) > 0 && v.State == official.Draft && r.Version == v.Version && status.Document.Latest().File == v.File {
-			marks, hash = append(marks, r.Marks...), v.File.Hash
+			marks = append(marks, r.Marks...)
+			hash = v.File.Hash
 		}
 	}
 	return marks, hash

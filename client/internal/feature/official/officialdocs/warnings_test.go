@@ -16,7 +16,8 @@ import (
 
 func TestConclusionOfAnItemThatWasNeverOpenedIsQuestioned(t *testing.T) {
 	v := View{Viewer: official.Viewer{IsSecretary: true}}
-	v.Ref.Type, v.IsGenerated = official.Minutes, true
+	v.Ref.Type = official.Minutes
+	v.IsGenerated = true
 	draft := agenda.Conclusion{Text: "Thống nhất."}
 	items := []agenda.ItemRow{{ID: "a", Number: "1", State: meeting.Done, Conclusion: draft},
 		{ID: "b", Number: "2", State: meeting.Waiting, Conclusion: draft}, {ID: "c", Number: "3", State: meeting.Waiting}}
@@ -44,8 +45,10 @@ func TestResolutionWithoutItsDraftIsQuestioned(t *testing.T) {
 	resolution := refs[slices.IndexFunc(refs, func(r meeting.OfficialRef) bool { return r.Type == official.Resolution })]
 	for isGenerated, want := range map[bool][]Warning{true: {{Key: "issuing.no_draft", List: "1"}}, false: nil} {
 		v := View{Viewer: official.Viewer{IsSecretary: true}}
-		v.Ref, v.IsGenerated = resolution, isGenerated
-		if v.fillWarnings(c, official.Version{}); !slices.Equal(v.Warnings(nil, nil, nil), want) {
+		v.Ref = resolution
+		v.IsGenerated = isGenerated
+		v.fillWarnings(c, official.Version{})
+		if !slices.Equal(v.Warnings(nil, nil, nil), want) {
 			t.Errorf("generated %t: got %+v", isGenerated, v.Warnings(nil, nil, nil))
 		}
 	}

@@ -168,7 +168,8 @@ func signWithLocalKey(ctx context.Context, server *session.Server, doc Document,
 		if n == maxDigests {
 			return device.NewError(session.CodeBadResponse)
 		}
-		id, signed := progress.ID, protocol.SignedDigest{Digest: progress.Digest}
+		id := progress.ID
+		signed := protocol.SignedDigest{Digest: progress.Digest}
 		if signed.Signature, err = key.Sign(signed.Digest); err != nil {
 			return keyError(err)
 		}

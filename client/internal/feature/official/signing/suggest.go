@@ -14,7 +14,8 @@ import (
 // several seals, it suggests the one with the issuer's name.
 func (svc *Service) SuggestCertificate(found []Certificate, d Document) Certificate {
 	view := svc.device.SessionView()
-	if match := MatchCertificate(found, d.Role, view.Me.ID, view.Roster, svc.device.Now()); match.Fingerprint != "" || d.Role != official.Seal {
+	match := MatchCertificate(found, d.Role, view.Me.ID, view.Roster, svc.device.Now())
+	if match.Fingerprint != "" || d.Role != official.Seal {
 		return match
 	}
 	issuer := view.Roster.Org.Units[view.Meetings[d.MeetingID].OfficialDocument(d.Ref).Latest().Issuing.Issuer]
@@ -57,6 +58,7 @@ func MatchCertificate(found []Certificate, role official.SignerRole, signer rost
 // IsOtherUnitsSeal reports whether a certificate is confirmed as the seal of a unit that does not issue the document.
 func (svc *Service) IsOtherUnitsSeal(c Certificate, d Document) bool {
 	view := svc.device.SessionView()
-	unit, issuer := view.Roster.Certificates[c.Fingerprint].Unit, view.Meetings[d.MeetingID].OfficialDocument(d.Ref).Latest().Issuing.Issuer
+	unit := view.Roster.Certificates[c.Fingerprint].Unit
+	issuer := view.Meetings[d.MeetingID].OfficialDocument(d.Ref).Latest().Issuing.Issuer
 	return d.Role == official.Seal && unit != "" && issuer != "" && unit != issuer
 }

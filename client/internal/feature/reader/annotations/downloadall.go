@@ -63,11 +63,13 @@ func (svc *Service) annotatedDocuments(meetingID string) []documentToDownload {
 	for _, item := range svc.Summary(meetingID).Items {
 		for _, d := range item.Documents {
 			for _, p := range d.Pages {
-				ref, name := session.DocumentRef{Meeting: meetingID, Item: item.ID, Hash: p.Hash}, d.Title
+				ref := session.DocumentRef{Meeting: meetingID, Item: item.ID, Hash: p.Hash}
+				name := d.Title
 				if seen[ref] || d.IsReplaced || len(p.Strokes) == 0 {
 					continue
 				}
-				if seen[ref] = true; p.IsOnOldVersion {
+				seen[ref] = true
+				if p.IsOnOldVersion {
 					name += fmt.Sprintf(" (bản %d)", p.Version)
 				}
 				out = append(out, documentToDownload{ref, name, annotatedCopyFileName(item.Number, name)})
@@ -80,7 +82,8 @@ func (svc *Service) annotatedDocuments(meetingID string) []documentToDownload {
 // downloadEach downloads the documents in order and returns the final progress.
 func downloadEach(ctx context.Context, docs []documentToDownload, folder DownloadFolder, fetch func(context.Context, protocol.Request[protocol.File], io.Writer) error, onProgress func(DownloadProgress)) DownloadProgress {
 	const maxNetworkFailures = 2 // consecutive failures before giving up
-	t, networkFailures := DownloadProgress{TotalCount: len(docs)}, 0
+	t := DownloadProgress{TotalCount: len(docs)}
+	networkFailures := 0
 	for _, d := range docs {
 		onProgress(t)
 		code := t.ErrorCode

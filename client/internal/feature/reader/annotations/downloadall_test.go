@@ -80,7 +80,8 @@ func TestDownloadAllContinuesAfterFailure(t *testing.T) {
 		{"the network stays away", "", []string{"", "network", "network", "", "", ""}, "1 2 3 4 5", "network", 2},
 	} {
 		last, to, steps := run(c.refuses, c.codes...)
-		if got := strings.Join(last.FailedTitles, " "); got != c.failed || last.ErrorCode != c.code || !last.Finished || last.AttemptedCount != 6 || to.discardCount != c.discards {
+		got := strings.Join(last.FailedTitles, " ")
+		if got != c.failed || last.ErrorCode != c.code || !last.Finished || last.AttemptedCount != 6 || to.discardCount != c.discards {
 			t.Errorf("%s: %+v, %d files discarded", c.name, last, to.discardCount)
 		}
 		if len(to.files) != last.SavedCount() {
@@ -103,7 +104,8 @@ func TestFileNames(t *testing.T) {
 			t.Errorf("%q %q: %q, want %q", c[0], c[1], got, c[2])
 		}
 	}
-	if got := annotatedCopyFileName("10", strings.Repeat("ngân sách ", 100)); len(got) > 154 || !utf8.ValidString(got) || !strings.HasSuffix(got, annotatedCopySuffix+".pdf") {
+	got := annotatedCopyFileName("10", strings.Repeat("ngân sách ", 100))
+	if len(got) > 154 || !utf8.ValidString(got) || !strings.HasSuffix(got, annotatedCopySuffix+".pdf") {
 		t.Errorf("%d bytes: %q", len(got), got)
 	}
 }

@@ -40,7 +40,10 @@ func NewStrokeID() string { return uuid.NewString() }
 // AddStroke adds a finished stroke to the target page. If the user may no longer write on the shared layer, the stroke
 // is saved privately and a notice is posted.
 func (svc *Service) AddStroke(meetingID string, target StrokeDestination, s ink.Stroke) (err error) {
-	s.Page, s.Version, s.Author, s.At = target.Page, target.Version, "", 0
+	s.Page = target.Page
+	s.Version = target.Version
+	s.Author = ""
+	s.At = 0
 	err = svc.submitAddStroke(meetingID, target, s)
 	if target.IsShared && isSharingDenied(device.ErrorCode(err)) {
 		return svc.saveAsPrivate(meetingID, target, s)
@@ -96,12 +99,14 @@ func (svc *Service) EraseStrokes(meetingID string, target StrokeDestination, res
 		for i := range r.RemainingPieces {
 			r.RemainingPieces[i] = withoutServerFields(r.RemainingPieces[i])
 		}
-		if err = svc.submitReplaceStrokes(meetingID, target, []string{r.Stroke.ID}, r.RemainingPieces); device.ErrorCode(err) == string(meeting.NotFound) {
+		err = svc.submitReplaceStrokes(meetingID, target, []string{r.Stroke.ID}, r.RemainingPieces)
+		if device.ErrorCode(err) == string(meeting.NotFound) {
 			continue
 		} else if err != nil {
 			break
 		}
-		edit.removed, edit.added = append(edit.removed, withoutServerFields(r.Stroke)), append(edit.added, r.RemainingPieces...)
+		edit.removed = append(edit.removed, withoutServerFields(r.Stroke))
+		edit.added = append(edit.added, r.RemainingPieces...)
 	}
 	for part := range slices.Chunk(whole, ink.MaxStrokesPerCommand) {
 		if eraseErr := svc.submitEraseStrokes(meetingID, target, part); eraseErr != nil {
@@ -115,7 +120,8 @@ func (svc *Service) EraseStrokes(meetingID string, target StrokeDestination, res
 
 // withoutServerFields clears the fields that the server assigns.
 func withoutServerFields(s ink.Stroke) ink.Stroke {
-	s.Author, s.At = "", 0
+	s.Author = ""
+	s.At = 0
 	return s
 }
 
@@ -145,7 +151,8 @@ func (svc *Service) pushUndo(meetingID string, target StrokeDestination, edit in
 		svc.undoHistories[undoHistoryKeyOf(meetingID, target)] = h
 	}
 	edit.target = target
-	h.undoStack, h.redoStack = append(h.undoStack, edit), nil
+	h.undoStack = append(h.undoStack, edit)
+	h.redoStack = nil
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
 }
@@ -221,7 +228,8 @@ func (svc *Service) submitEdit(meetingID string, target StrokeDestination, edit 
 // those that reach beyond page, which is the page without its margin and blank pages.
 func (svc *Service) CopyInk(meetingID string, toShared bool, page ink.Paper) (err error) {
 	v := svc.Ink(meetingID)
-	from, to := v.Private, v.Target
+	from := v.Private
+	to := v.Target
 	to.IsShared = toShared
 	if !toShared {
 		from = v.Shared

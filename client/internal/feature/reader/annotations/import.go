@@ -49,10 +49,12 @@ func (svc *Service) addImported(ctx context.Context, meetingID string, at agenda
 		edit.added = append(edit.added, s)
 	}
 	svc.pushUndo(meetingID, target, edit)
-	out.Added, out.Skipped = len(edit.added), marks.Skipped
+	out.Added = len(edit.added)
+	out.Skipped = marks.Skipped
 	words := func(s string) string { return strings.Join(strings.Fields(s), " ") }
 	if old := own.SpeakingNote(at.Item); err == nil && !strings.Contains(words(old), words(marks.SpeakingNote)) { // either may be the newer one
-		out.Added, err = out.Added+1, svc.SetSpeakingNote(meetingID, at.Item, strings.TrimSpace(old+"\n\n"+marks.SpeakingNote))
+		out.Added = out.Added + 1
+		err = svc.SetSpeakingNote(meetingID, at.Item, strings.TrimSpace(old+"\n\n"+marks.SpeakingNote))
 	}
 	return out, err
 }

@@ -28,17 +28,20 @@ func (svc *Service) Ink(meetingID string) InkView {
 // InkAt returns the annotations at the position of a reader.View.
 func (svc *Service) InkAt(meetingID string, pos agenda.Position) InkView {
 	svc.mu.Lock()
-	shared, pen := svc.sharedLayerPageByMeeting[meetingID], svc.pen
+	shared := svc.sharedLayerPageByMeeting[meetingID]
+	pen := svc.pen
 	svc.mu.Unlock()
 	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := svc.inkAt(s, pos)
-	if out.Pen = pen; pen.Tool == ToolLaser && !out.CanUseLaser {
+	out.Pen = pen
+	if pen.Tool == ToolLaser && !out.CanUseLaser {
 		out.Pen.Tool = ToolPen
 	}
 	out.Target.IsShared = out.CanWriteSharedLayer && !shared.IsZero() && shared == pos
 	svc.mu.Lock()
 	if h := svc.undoHistories[undoHistoryKeyOf(meetingID, out.Target)]; h != nil {
-		out.CanUndo, out.CanRedo = len(h.undoStack) > 0, len(h.redoStack) > 0
+		out.CanUndo = len(h.undoStack) > 0
+		out.CanRedo = len(h.redoStack) > 0
 	}
 	svc.mu.Unlock()
 	return out
@@ -47,7 +50,8 @@ func (svc *Service) InkAt(meetingID string, pos agenda.Position) InkView {
 // SharedInk returns only the shared layer at a position, which everyone may see.
 func (svc *Service) SharedInk(meetingID string, pos agenda.Position) InkView {
 	out := svc.inkAt(newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()), pos)
-	out.Private, out.UnmatchedPages = ink.Layer{}, nil
+	out.Private = ink.Layer{}
+	out.UnmatchedPages = nil
 	return out
 }
 
@@ -82,7 +86,8 @@ func (c meetingContext) baseInkView(pos agenda.Position) InkView {
 	out.Target = StrokeDestination{Layer: layerID, Page: pos.Place.Page, Version: pos.Place.Version}
 	layer := c.State.Layers[layerID]
 	out.Private = c.View.Notes[c.ID].Layer(layerID)
-	out.Locked, out.Hidden = layer.Locked, layer.Hidden
+	out.Locked = layer.Locked
+	out.Hidden = layer.Hidden
 	if !layer.Hidden {
 		out.Shared = layer
 		stream := protocol.InkStream(c.ID, string(layerID.Item), string(layerID.Document))
@@ -140,7 +145,8 @@ func (c meetingContext) fillPageSummary(out *InkView, original InkView) {
 	for _, s := range out.Shared.StrokesOnPage(out.Target.Page) {
 		older(original.Shared, s.ID)
 		by := meeting.PersonID(s.Author)
-		if strokes[by]++; strokes[by] == 1 {
+		strokes[by]++
+		if strokes[by] == 1 {
 			order = append(order, by)
 		}
 	}
@@ -174,8 +180,10 @@ func clampPenSettings(pen PenSettings) PenSettings {
 	if !slices.Contains(allTools, pen.Tool) {
 		pen.Tool = ToolPen
 	}
-	pen.Colour, pen.HighlighterColour = min(max(pen.Colour, 0), ink.ColourCount-1), min(max(pen.HighlighterColour, 0), ink.ColourCount-1)
-	pen.Width, pen.HighlighterWidth = min(max(pen.Width, 0), ink.WidthCount-1), min(max(pen.HighlighterWidth, 0), ink.WidthCount-1)
+	pen.Colour = min(max(pen.Colour, 0), ink.ColourCount-1)
+	pen.HighlighterColour = min(max(pen.HighlighterColour, 0), ink.ColourCount-1)
+	pen.Width = min(max(pen.Width, 0), ink.WidthCount-1)
+	pen.HighlighterWidth = min(max(pen.HighlighterWidth, 0), ink.WidthCount-1)
 	return pen
 }
 

@@ -138,6 +138,10 @@ type StrokeAuthor struct {
 
 // WithoutSharing returns the view for a reader in which the user writes only privately.
 func (v InkView) WithoutSharing() InkView {
-	v.Target.IsShared, v.CanWriteSharedLayer, v.CanUseLaser, v.CanHide, v.Authors = false, false, false, false, nil
+	v.Target.IsShared = false
+	v.CanWriteSharedLayer = false
+	v.CanUseLaser = false
+	v.CanHide = false
+	v.Authors = nil
 	return v
 }

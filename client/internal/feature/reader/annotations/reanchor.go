@@ -112,7 +112,8 @@ func addUnmatchedStroke(pages map[meeting.PageRef]*UnmatchedAnnotatedPage, layer
 		}
 		pages[at] = p
 	}
-	if p.StrokeCount++; p.Text == "" {
+	p.StrokeCount++
+	if p.Text == "" {
 		p.Text = s.Text
 	}
 }

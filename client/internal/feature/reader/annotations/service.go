@@ -38,7 +38,9 @@ func (svc *Service) onLoginStart(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.notedPages = map[remappedLayerKey]notedPages{}
-	svc.sharedLayerPageByMeeting, svc.undoHistories, svc.remappedLayers = map[string]agenda.Position{}, map[undoHistoryKey]*undoHistory{}, map[remappedLayerKey]*remappedLayer{}
+	svc.sharedLayerPageByMeeting = map[string]agenda.Position{}
+	svc.undoHistories = map[undoHistoryKey]*undoHistory{}
+	svc.remappedLayers = map[remappedLayerKey]*remappedLayer{}
 }
 
 // onChange switches back to the private layer if the user left the page or lost permission to share.

@@ -38,7 +38,8 @@ func TestUndoAndRedo(t *testing.T) {
 		}
 		return out
 	}
-	add, erase := meeting.AddStroke{}.Kind(), meeting.EraseStrokes{}.Kind()
+	add := meeting.AddStroke{}.Kind()
+	erase := meeting.EraseStrokes{}.Kind()
 	d.TakeCommands()
 	for _, step := range []struct {
 		name string

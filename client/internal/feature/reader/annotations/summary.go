@@ -80,7 +80,8 @@ func offersSpeakingNotes(s meeting.State) bool {
 // SpeakingNote returns the user's speaking note on an item, or the zero value if they may not see the item.
 func (svc *Service) SpeakingNote(meetingID string, item meeting.ItemID) SpeakingNote {
 	v := svc.device.SessionView()
-	s, text := v.Meetings[meetingID], v.Notes[meetingID].SpeakingNote(item)
+	s := v.Meetings[meetingID]
+	text := v.Notes[meetingID].SpeakingNote(item)
 	if item == "" || !s.MaySeeItem(v.Me.ID, item) {
 		return SpeakingNote{}
 	}

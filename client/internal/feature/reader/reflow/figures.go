@@ -92,7 +92,8 @@ type inkGrid struct {
 
 func newGrid(img Image, width, height float64) *inkGrid {
 	g := &inkGrid{width: width, height: height, columnCount: min(int(width/cellSizePoints)+1, maxCellsPerSide), rowCount: min(int(height/cellSizePoints)+1, maxCellsPerSide)}
-	g.hasInk, g.inkBounds = make([]bool, g.columnCount*g.rowCount), make([]Box, g.columnCount*g.rowCount)
+	g.hasInk = make([]bool, g.columnCount*g.rowCount)
+	g.inkBounds = make([]Box, g.columnCount*g.rowCount)
 	g.background = backgroundColour(img)
 	return g
 }
@@ -110,8 +111,10 @@ func backgroundColour(img Image) [3]uint8 {
 		for x := 0; x < img.W; x += 4 {
 			p := img.Pix[y*img.Stride+4*x:]
 			key := int(p[0]>>coarse)<<8 | int(p[1]>>coarse)<<4 | int(p[2]>>coarse)
-			if count[key]++; count[key] > best {
-				best, out = count[key], [3]uint8{p[0], p[1], p[2]}
+			count[key]++
+			if count[key] > best {
+				best = count[key]
+				out = [3]uint8{p[0], p[1], p[2]}
 			}
 		}
 	}
@@ -142,7 +145,8 @@ func (g *inkGrid) markInk(img Image) {
 			if g.hasInk[at] {
 				dot = union(dot, g.inkBounds[at])
 			}
-			g.hasInk[at], g.inkBounds[at] = true, dot
+			g.hasInk[at] = true
+			g.inkBounds[at] = dot
 		}
 	}
 }
@@ -150,7 +154,8 @@ func (g *inkGrid) markInk(img Image) {
 // clearInkUnderWord marks the grid cells that a word covers, including its diacritics, as containing no ink.
 func (g *inkGrid) clearInkUnderWord(b Box) {
 	up := 0.25 * (b[3] - b[1])
-	x0, x1 := g.columnIndexAt(b[0]-2), g.columnIndexAt(b[2]+2)
+	x0 := g.columnIndexAt(b[0] - 2)
+	x1 := g.columnIndexAt(b[2] + 2)
 	for y := g.rowIndexAt(b[1] - up); y <= g.rowIndexAt(b[3]+up/2); y++ {
 		for x := x0; x <= x1; x++ {
 			g.hasInk[y*g.columnCount+x] = false
@@ -239,7 +244,8 @@ func findStruckThroughOrHiddenWords(img Image, background [3]uint8, t protocol.P
 
 // isBlank reports whether a box contains no ink.
 func isBlank(img Image, background [3]uint8, b Box, width, height float64) bool {
-	sx, sy := float64(img.W)/width, float64(img.H)/height
+	sx := float64(img.W) / width
+	sy := float64(img.H) / height
 	for y := clampIndex(b[1]*sy, img.H); y <= clampIndex(b[3]*sy, img.H); y++ {
 		for x := clampIndex(b[0]*sx, img.W); x <= clampIndex(b[2]*sx, img.W); x++ {
 			if isInk(img.Pix[y*img.Stride+4*x:], background) {
@@ -261,8 +267,10 @@ func countAlphanumeric(s string) (n int) {
 
 // isStruckThrough looks for a horizontal line of ink across the middle of a word.
 func isStruckThrough(img Image, background [3]uint8, b Box, width, height float64) bool {
-	sx, sy := float64(img.W)/width, float64(img.H)/height
-	x0, x1 := clampIndex(b[0]*sx+1, img.W), clampIndex(b[2]*sx-1, img.W)
+	sx := float64(img.W) / width
+	sy := float64(img.H) / height
+	x0 := clampIndex(b[0]*sx+1, img.W)
+	x1 := clampIndex(b[2]*sx-1, img.W)
 	high := b[3] - b[1]
 	for y := clampIndex((b[1]+0.4*high)*sy, img.H); y <= clampIndex((b[1]+0.7*high)*sy, img.H); y++ {
 		inked := 0

@@ -126,7 +126,9 @@ func (g paragraph) toBlock(p *page) Block {
 		words := l.words
 		if i == 0 {
 			if m, rest := splitListMarker(words); m != "" && !first.isHeaderOrFooter {
-				out.Kind, out.ListMarker, out.Level = ListItem, m, p.indentLevel(first)
+				out.Kind = ListItem
+				out.ListMarker = m
+				out.Level = p.indentLevel(first)
 				words = strings.Split(rest, " ")
 			}
 		}
@@ -135,7 +137,8 @@ func (g paragraph) toBlock(p *page) Block {
 			b.WriteByte(' ')
 		}
 		b.WriteString(text)
-		out.Box, out.Lines = union(out.Box, l.box), append(out.Lines, l.sourceLineIndexes...)
+		out.Box = union(out.Box, l.box)
+		out.Lines = append(out.Lines, l.sourceLineIndexes...)
 	}
 	out.Text = b.String()
 	switch {
@@ -144,9 +147,11 @@ func (g paragraph) toBlock(p *page) Block {
 	case p.isHeading(g, out.Text):
 		// A numbered heading keeps the number in its text. If the number was split off as a list marker, put it back.
 		if out.Kind == ListItem {
-			out.Text, out.ListMarker = strings.TrimSpace(out.ListMarker+" "+out.Text), ""
+			out.Text = strings.TrimSpace(out.ListMarker + " " + out.Text)
+			out.ListMarker = ""
 		}
-		out.Kind, out.Level = Heading, 2
+		out.Kind = Heading
+		out.Level = 2
 		if first.height > 1.45*p.bodyLineHeight {
 			out.Level = 1
 		}

@@ -35,7 +35,9 @@ func (p *page) measureLines(t protocol.PageText) {
 			}
 		}
 	}
-	p.bodyLineHeight, p.lineSpacing, p.bodyTextIsBold = median(heights, 14), median(pitches, 1.2), 2*bold > all
+	p.bodyLineHeight = median(heights, 14)
+	p.lineSpacing = median(pitches, 1.2)
+	p.bodyTextIsBold = 2*bold > all
 }
 
 func median(values []float64, fallback float64) float64 {
@@ -56,7 +58,8 @@ func newLine(index int, l protocol.TextLine, pageBox Box) (line, bool) {
 		b := w.Box
 		for k, v := range b {
 			if math.IsNaN(v) || math.IsInf(v, 0) {
-				b[k], out.hasUnreliableText = 0, true
+				b[k] = 0
+				out.hasUnreliableText = true
 			}
 		}
 		b = Box{min(b[0], b[2]), min(b[1], b[3]), max(b[0], b[2]), max(b[1], b[3])}
@@ -67,7 +70,8 @@ func newLine(index int, l protocol.TextLine, pageBox Box) (line, bool) {
 			seen++
 		}
 		out.box = union(out.box, b)
-		out.words, out.wordWidths = append(out.words, w.Text), append(out.wordWidths, b[2]-b[0])
+		out.words = append(out.words, w.Text)
+		out.wordWidths = append(out.wordWidths, b[2]-b[0])
 		heights = append(heights, b[3]-b[1])
 		out.runeCount += utf8.RuneCountInString(w.Text)
 	}
@@ -82,11 +86,18 @@ func (p *page) joinListMarkersWithText() {
 	const reach = 6 // in line heights
 	out := p.lines[:0]
 	for _, l := range p.lines {
-		if n := len(out); n > 0 && len(out[n-1].sourceLineIndexes) == 1 && len(out[n-1].words) == 1 && classifyListMarker(out[n-1].words[0]) == definiteMarker {
+		n := len(out)
+		if n > 0 && len(out[n-1].sourceLineIndexes) == 1 && len(out[n-1].words) == 1 && classifyListMarker(out[n-1].words[0]) == definiteMarker {
 			m := &out[n-1]
-			if gap := l.box[0] - m.box[2]; onSameLine(m.box, l.box) && gap >= 0 && gap < reach*l.height && !m.hasUnreliableText && !l.hasUnreliableText {
-				m.sourceLineIndexes, m.words, m.wordWidths = append(m.sourceLineIndexes, l.sourceLineIndexes...), append(m.words, l.words...), append(m.wordWidths, l.wordWidths...)
-				m.box, m.height, m.bold, m.runeCount = union(m.box, l.box), l.height, l.bold, m.runeCount+l.runeCount
+			gap := l.box[0] - m.box[2]
+			if onSameLine(m.box, l.box) && gap >= 0 && gap < reach*l.height && !m.hasUnreliableText && !l.hasUnreliableText {
+				m.sourceLineIndexes = append(m.sourceLineIndexes, l.sourceLineIndexes...)
+				m.words = append(m.words, l.words...)
+				m.wordWidths = append(m.wordWidths, l.wordWidths...)
+				m.box = union(m.box, l.box)
+				m.height = l.height
+				m.bold = l.bold
+				m.runeCount = m.runeCount + l.runeCount
 				continue
 			}
 		}
@@ -106,7 +117,8 @@ func (p *page) markUnreliableLines() {
 		for k := range i {
 			o := &p.lines[k]
 			if small := min(area(l.box), area(o.box)); small > 0 && positiveArea(intersect(l.box, o.box)) > 0.4*small {
-				l.hasUnreliableText, o.hasUnreliableText = true, true // overlapping lines
+				l.hasUnreliableText = true
+				o.hasUnreliableText = true // overlapping lines
 			}
 		}
 	}
@@ -159,7 +171,8 @@ func (p *page) markHeadersAndFooters() {
 	inside := func(l line) bool { return l.box[3] > zone*p.height && l.box[1] < (1-zone)*p.height }
 	for _, l := range p.lines {
 		if inside(l) {
-			top, bottom = min(top, l.box[1]), max(bottom, l.box[3])
+			top = min(top, l.box[1])
+			bottom = max(bottom, l.box[3])
 		}
 	}
 	if top > bottom {

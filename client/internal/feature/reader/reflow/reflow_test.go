@@ -176,7 +176,8 @@ func TestTooManyLinesBecomeOneImageRegion(t *testing.T) {
 	for i := range reflow.MaxLinesPerPage + 1 {
 		p.Lines = append(p.Lines, lineAt(float64(i%50)*10, float64(i/50)*20, "x"))
 	}
-	if got := reflow.Page(p, a4Width, a4Height, nil); len(got) != 1 || got[0].Kind != reflow.ImageRegion || len(got[0].Lines) != len(p.Lines) || got[0].Box != (reflow.Box{0, 0, a4Width, a4Height}) {
+	got := reflow.Page(p, a4Width, a4Height, nil)
+	if len(got) != 1 || got[0].Kind != reflow.ImageRegion || len(got[0].Lines) != len(p.Lines) || got[0].Box != (reflow.Box{0, 0, a4Width, a4Height}) {
 		t.Errorf("%d blocks", len(got))
 	}
 }
@@ -199,7 +200,8 @@ func generatePage(t *rapid.T) (protocol.PageText, []reflow.Box) {
 	for range rapid.IntRange(0, 30).Draw(t, "lines") {
 		text := strings.Join(rapid.SliceOfN(word, 0, 12).Draw(t, "words"), " ")
 		l := lineWithHeight(coordinate(a4Width).Draw(t, "x"), coordinate(a4Height).Draw(t, "y"), rapid.SampledFrom([]float64{16, 16, 16, 24, 8, 0}).Draw(t, "high"), text)
-		l.Bold, l.CustomEncoding = rapid.Bool().Draw(t, "bold"), rapid.IntRange(0, 9).Draw(t, "coded") == 0
+		l.Bold = rapid.Bool().Draw(t, "bold")
+		l.CustomEncoding = rapid.IntRange(0, 9).Draw(t, "coded") == 0
 		p.Lines = append(p.Lines, l)
 	}
 	var figures []reflow.Box

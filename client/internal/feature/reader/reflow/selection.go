@@ -16,7 +16,8 @@ func SelectedText(t protocol.PageText, width, height float64, first, last int) s
 	cut := map[int]bool{}
 	for n, b := range Page(t, width, height, nil) {
 		for _, l := range b.Lines {
-			of[l], cut[l] = n+1, b.Kind == ImageRegion
+			of[l] = n + 1
+			cut[l] = b.Kind == ImageRegion
 		}
 	}
 	var b strings.Builder

@@ -50,9 +50,11 @@ func (p *page) markTextColumns() {
 		if len(run) < least {
 			continue
 		}
-		box, words := run[0].box, 0
+		box := run[0].box
+		words := 0
 		for _, l := range run {
-			box, words = union(box, l.box), words+len(l.words)
+			box = union(box, l.box)
+			words = words + len(l.words)
 		}
 		full := 0
 		for _, l := range run {
@@ -78,7 +80,8 @@ func isNextInColumn(a, b line) bool {
 // buildImageRegions builds the image regions from figures, table cells and unreliable lines.
 func (p *page) buildImageRegions() {
 	for _, f := range p.figures {
-		if f = intersect(f, Box{0, 0, p.width, p.height}); positiveArea(f) > 0 {
+		f = intersect(f, Box{0, 0, p.width, p.height})
+		if positiveArea(f) > 0 {
 			p.regions = append(p.regions, imageRegion{box: f, firstLine: -1, isFigure: true})
 		}
 	}
@@ -108,7 +111,8 @@ func (p *page) assignLinesToRegions() bool {
 				continue
 			}
 			if u := union(r.box, l.box); u != r.box {
-				r.box, grew = u, true
+				r.box = u
+				grew = true
 			}
 			l.imageRegionNumber = n + 1
 			break
@@ -137,7 +141,8 @@ func (p *page) mergeRegions() bool {
 			if n < 0 {
 				break
 			}
-			r.box, r.isFigure = union(r.box, out[n].box), r.isFigure || out[n].isFigure
+			r.box = union(r.box, out[n].box)
+			r.isFigure = r.isFigure || out[n].isFigure
 			out = slices.Delete(out, n, n+1)
 		}
 		out = append(out, r)
@@ -154,7 +159,8 @@ const maxGapInChart = 160
 // falls into such parts, because its curve does not touch its axis, and thin grid lines are not figures.
 func (p *page) areOneChart(a, b imageRegion) bool {
 	between := union(a.box, b.box)
-	between[1], between[3] = min(a.box[3], b.box[3]), max(a.box[1], b.box[1])
+	between[1] = min(a.box[3], b.box[3])
+	between[3] = max(a.box[1], b.box[1])
 	if !a.isFigure && !b.isFigure || !overlapsHorizontally(a.box, b.box) || between[3]-between[1] > maxGapInChart {
 		return false
 	}
@@ -174,7 +180,8 @@ func (p *page) shouldMerge(a, b Box) bool {
 // lineIndexToInsertRegionAt returns the index of the text line before which an image region is inserted. This is the
 // first line inside the region or, if the region contains no line, the first line below the region's middle.
 func (p *page) lineIndexToInsertRegionAt(regionIndex int) int {
-	box, below := p.regions[regionIndex].box, -1
+	box := p.regions[regionIndex].box
+	below := -1
 	for i, l := range p.lines {
 		if l.imageRegionNumber == regionIndex+1 {
 			return i

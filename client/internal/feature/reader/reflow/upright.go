@@ -32,7 +32,8 @@ func quarterTurnsOfText(t protocol.PageText) int {
 	var dx, dy float64
 	for _, l := range t.Lines {
 		if n := len(l.Words); n > 1 {
-			dx, dy = dx+l.Words[n-1].Box[0]-l.Words[0].Box[0], dy+l.Words[n-1].Box[1]-l.Words[0].Box[1]
+			dx = dx + l.Words[n-1].Box[0] - l.Words[0].Box[0]
+			dy = dy + l.Words[n-1].Box[1] - l.Words[0].Box[1]
 		}
 	}
 	switch {

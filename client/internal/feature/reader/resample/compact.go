@@ -102,7 +102,8 @@ func (s *PalettedRows) Shrink(factor int) *image.RGBA {
 	w, h := s.Size()
 	factor = min(factor, w, h)
 	out := image.NewRGBA(image.Rect(0, 0, w/factor, h/factor))
-	strip, row := image.NewRGBA(image.Rect(0, 0, w, factor)), make([]uint32, w)
+	strip := image.NewRGBA(image.Rect(0, 0, w, factor))
+	row := make([]uint32, w)
 	for y := range out.Rect.Dy() * factor {
 		s.Row(y, 0, row)
 		for x, c := range row {

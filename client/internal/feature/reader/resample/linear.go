@@ -33,7 +33,8 @@ func linearFilterWeights(srcLen, dstLen, from, until int) []sourcePixelWeights {
 	out := make([]sourcePixelWeights, 0, until-from)
 	for x := from; x < until; x++ {
 		middle := (float64(x)+0.5)*scale - 0.5
-		first, last := max(int(math.Floor(middle-reach)), 0), min(int(math.Ceil(middle+reach)), srcLen-1)
+		first := max(int(math.Floor(middle-reach)), 0)
+		last := min(int(math.Ceil(middle+reach)), srcLen-1)
 		sum := 0.0
 		parts := make([]float64, last-first+1)
 		for i := range parts {
@@ -41,14 +42,16 @@ func linearFilterWeights(srcLen, dstLen, from, until int) []sourcePixelWeights {
 			sum += parts[i]
 		}
 		t := sourcePixelWeights{first, make([]uint64, len(parts))}
-		given, done := uint64(0), 0.0
+		given := uint64(0)
+		done := 0.0
 		for i, part := range parts { // carry the rounding error to the next weight
 			done += part
 			upTo := uint64(math.Round(done / sum * weightSum))
 			t.weights[i], given = upTo-given, upTo
 		}
 		for len(t.weights) > 1 && t.weights[0] == 0 {
-			t.firstSourcePixel, t.weights = t.firstSourcePixel+1, t.weights[1:]
+			t.firstSourcePixel = t.firstSourcePixel + 1
+			t.weights = t.weights[1:]
 		}
 		for len(t.weights) > 1 && t.weights[len(t.weights)-1] == 0 {
 			t.weights = t.weights[:len(t.weights)-1]
@@ -95,7 +98,8 @@ func accumulateLine(sums []uint64, pixels []byte, weight uint64) {
 		two := binary.LittleEndian.Uint64(pixels)
 		sums[0] += two & channelMask * weight
 		sums[1] += two >> channelBits & channelMask * weight
-		sums, pixels = sums[2:], pixels[8:]
+		sums = sums[2:]
+		pixels = pixels[8:]
 	}
 	if len(sums) >= 2 && len(pixels) >= 4 {
 		one := uint64(binary.LittleEndian.Uint32(pixels))
@@ -107,8 +111,10 @@ func accumulateLine(sums []uint64, pixels []byte, weight uint64) {
 // convertSumsToPixels converts the sums to one element per pixel, with 8-bit channel values.
 func convertSumsToPixels(sums []uint64) {
 	for len(sums) >= 2 {
-		even, odd := (sums[0]+channelRoundingOffset)>>channelBits&channelMask, (sums[1]+channelRoundingOffset)>>channelBits&channelMask
-		sums[0], sums[1] = even&0xFFFFFFFF|odd<<32, even>>32|odd>>32<<32
+		even := (sums[0] + channelRoundingOffset) >> channelBits & channelMask
+		odd := (sums[1] + channelRoundingOffset) >> channelBits & channelMask
+		sums[0] = even&0xFFFFFFFF | odd<<32
+		sums[1] = even>>32 | odd>>32<<32
 		sums = sums[2:]
 	}
 }

@@ -47,7 +47,8 @@ func TestScaleLinearMatchesImageDrawPackage(t *testing.T) {
 		{image.Rect(11, 21, 169, 239), image.Rect(5, 6, 90, 400)},
 	} {
 		bounds := image.Rect(0, 0, 100, 130)
-		want, got := image.NewRGBA(bounds), image.NewRGBA(bounds)
+		want := image.NewRGBA(bounds)
+		got := image.NewRGBA(bounds)
 		ximage.BiLinear.Scale(want, x.to, src, x.from, ximage.Src, nil)
 		if !ScaleLinear(got, x.to, src, x.from, alwaysProceed) {
 			t.Fatal("it was told to go on")
@@ -79,7 +80,8 @@ func TestScaleLinearPreservesSolidColors(t *testing.T) {
 }
 
 func TestScaleLinearStopsWhenCancelled(t *testing.T) {
-	src, dst := randomNoiseImage(image.Rect(0, 0, 40, 40)), image.NewRGBA(image.Rect(0, 0, 20, 20))
+	src := randomNoiseImage(image.Rect(0, 0, 40, 40))
+	dst := image.NewRGBA(image.Rect(0, 0, 20, 20))
 	lines := 0
 	if ScaleLinear(dst, dst.Bounds(), src, src.Bounds(), func() bool { lines++; return lines < 5 }) {
 		t.Error("it was told to stop")
@@ -91,7 +93,8 @@ func TestScaleLinearStopsWhenCancelled(t *testing.T) {
 
 // BenchmarkScaleLinear compares scaling a page to tablet size with x/image/draw.
 func BenchmarkScaleLinear(b *testing.B) {
-	src, dst := randomNoiseImage(image.Rect(0, 0, 1600, 2263)), image.NewRGBA(image.Rect(0, 0, 760, 1075))
+	src := randomNoiseImage(image.Rect(0, 0, 1600, 2263))
+	dst := image.NewRGBA(image.Rect(0, 0, 760, 1075))
 	var library float64
 	b.Run("library", func(b *testing.B) {
 		for b.Loop() {

@@ -46,7 +46,8 @@ func (a axisFilter) fillWeights(weights []int32, offset, stretch float64) {
 		all = append(all, v)
 		sum += v
 	}
-	left, limit := int32(fixedPointOne), 0
+	left := int32(fixedPointOne)
+	limit := 0
 	for k, v := range all {
 		weights[k] = int32(math.Round(v / sum * fixedPointOne))
 		left -= weights[k]
@@ -94,14 +95,17 @@ func ScaleRegion(src Source, size image.Point, region image.Rectangle, dst *imag
 		return true
 	}
 	w, h := src.Size()
-	across, down := newAxisFilter(size.X, w, region.Min.X, region.Max.X), newAxisFilter(size.Y, h, region.Min.Y, region.Max.Y)
+	across := newAxisFilter(size.X, w, region.Min.X, region.Max.X)
+	down := newAxisFilter(size.Y, h, region.Min.Y, region.Max.Y)
 	bands := min(runtime.GOMAXPROCS(0), 4, (region.Dy()+63)/64)
 	var wait sync.WaitGroup
 	var ended atomic.Bool
 	for b := range bands {
-		from, to := region.Dy()*b/bands, region.Dy()*(b+1)/bands
+		from := region.Dy() * b / bands
+		to := region.Dy() * (b + 1) / bands
 		wait.Go(func() {
-			p, on := newRowRangeScaler(src, across, down), newContinueCheck()
+			p := newRowRangeScaler(src, across, down)
+			on := newContinueCheck()
 			for y := from; y < to; y++ {
 				at := dst.PixOffset(region.Min.X-origin.X+dst.Rect.Min.X, region.Min.Y+y-origin.Y+dst.Rect.Min.Y)
 				p.renderLine(y, dst.Pix[at:at+4*region.Dx()])
@@ -118,7 +122,8 @@ func ScaleRegion(src Source, size image.Point, region image.Rectangle, dst *imag
 
 // SourceBounds returns the pixels of a source of size src that ScaleRegion reads for a non-empty region.
 func SourceBounds(src, size image.Point, region image.Rectangle) image.Rectangle {
-	x, y := newAxisFilter(size.X, src.X, region.Min.X, region.Max.X), newAxisFilter(size.Y, src.Y, region.Min.Y, region.Max.Y)
+	x := newAxisFilter(size.X, src.X, region.Min.X, region.Max.X)
+	y := newAxisFilter(size.Y, src.Y, region.Min.Y, region.Max.Y)
 	return image.Rect(x.firstSourcePixel[0], y.firstSourcePixel[0], x.firstSourcePixel[len(x.firstSourcePixel)-1]+x.weightsPerOutputPixel, y.firstSourcePixel[len(y.firstSourcePixel)-1]+y.weightsPerOutputPixel)
 }
 
@@ -140,10 +145,13 @@ type scaledRow struct {
 }
 
 func newRowRangeScaler(src Source, horizontal, vertical axisFilter) *rowRangeScaler {
-	left, right := horizontal.firstSourcePixel[0], slices.Max(horizontal.firstSourcePixel)+horizontal.weightsPerOutputPixel
+	left := horizontal.firstSourcePixel[0]
+	right := slices.Max(horizontal.firstSourcePixel) + horizontal.weightsPerOutputPixel
 	p := &rowRangeScaler{src: src, horizontalFilter: horizontal, verticalFilter: vertical, firstColumn: left, previousY: -1}
-	p.sourceRow, p.previousRow = make([]uint32, right-left), make([]uint32, right-left)
-	p.rows, p.filterInputRows = make([]scaledRow, vertical.weightsPerOutputPixel+1), make([][]uint32, vertical.weightsPerOutputPixel)
+	p.sourceRow = make([]uint32, right-left)
+	p.previousRow = make([]uint32, right-left)
+	p.rows = make([]scaledRow, vertical.weightsPerOutputPixel+1)
+	p.filterInputRows = make([][]uint32, vertical.weightsPerOutputPixel)
 	for i := range p.rows {
 		p.rows[i] = scaledRow{y: -1, pix: make([]uint32, len(horizontal.firstSourcePixel))}
 	}
@@ -152,8 +160,10 @@ func newRowRangeScaler(src Source, horizontal, vertical axisFilter) *rowRangeSca
 
 func (p *rowRangeScaler) renderLine(y int, out []byte) {
 	n := p.verticalFilter.weightsPerOutputPixel
-	rows, first := p.filterInputRows, p.verticalFilter.firstSourcePixel[y]
-	kind, same := 0, true
+	rows := p.filterInputRows
+	first := p.verticalFilter.firstSourcePixel[y]
+	kind := 0
+	same := true
 	for k := range n {
 		r := p.scaledRowAt(first + k)
 		rows[k] = r.pix
@@ -191,7 +201,8 @@ func blendRows(rows [][]uint32, weights []int32, out []byte) {
 		}
 		var r, g, b int32
 		for k, row := range rows {
-			c, w := row[x], weights[k]
+			c := row[x]
+			w := weights[k]
 			r += int32(c&0xff) * w
 			g += int32(c>>8&0xff) * w
 			b += int32(c>>16&0xff) * w
@@ -214,7 +225,8 @@ func (p *rowRangeScaler) scaledRowAt(y int) scaledRow {
 		return *r
 	}
 	p.src.Row(y, p.firstColumn, p.sourceRow)
-	if before := &p.rows[max(p.previousY, 0)%len(p.rows)]; p.previousY >= 0 && before != r && before.y == p.previousY && slices.Equal(p.sourceRow, p.previousRow) {
+	before := &p.rows[max(p.previousY, 0)%len(p.rows)]
+	if p.previousY >= 0 && before != r && before.y == p.previousY && slices.Equal(p.sourceRow, p.previousRow) {
 		copy(r.pix, before.pix)
 		r.contentID = before.contentID
 	} else {
@@ -235,7 +247,8 @@ func (p *rowRangeScaler) scaleRow(out []uint32) {
 	for x := range out {
 		from := p.horizontalFilter.firstSourcePixel[x] - p.firstColumn
 		taps := p.sourceRow[from : from+n]
-		c, flat := taps[0], true
+		c := taps[0]
+		flat := true
 		for _, other := range taps[1:] {
 			if other != c {
 				flat = false

@@ -24,7 +24,8 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	c.fillActingSecretary(&out)
 	out.NextStep, out.Alternative, out.Stage = c.nextSteps()
 	out.IsItemSettled = (out.NextStep.Kind == StepNextItem || out.NextStep.Kind == StepEndLastItem) && isSettled(s.Contents[s.Current])
-	out.Quorum, out.Guests = rollcall.QuorumForAttendanceList(c.MeetingContext), rollcall.BuildGuestsView(c.MeetingContext)
+	out.Quorum = rollcall.QuorumForAttendanceList(c.MeetingContext)
+	out.Guests = rollcall.BuildGuestsView(c.MeetingContext)
 	if out.NextStep.Kind == StepOpenSitting || out.Alternative.Kind == StepOpenSitting {
 		out.OpeningQuorum = rollcall.QuorumAfter(c.MeetingContext, meeting.OpenSitting{}) // opening the sitting checks the chair in
 	}
@@ -34,8 +35,11 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 		out.PresenterRequests = append(out.PresenterRequests, PresenterRequest{Person: who, Name: c.PersonName(who), Position: p.FullPosition()})
 	}
 	roles := peopleWithRoles.Get(v.Memo, meetingID, c.ForPeople())
-	out.ChairCandidates, out.Secretaries, out.HiddenFromProjector = roles.ChairCandidates, roles.Secretaries, roles.HiddenFromProjector
-	out.ActingSecretaries, out.Waiting = s.ActingSecretaries, c.WaitingForChair()
+	out.ChairCandidates = roles.ChairCandidates
+	out.Secretaries = roles.Secretaries
+	out.HiddenFromProjector = roles.HiddenFromProjector
+	out.ActingSecretaries = s.ActingSecretaries
+	out.Waiting = c.WaitingForChair()
 	out.CanTakeChair = s.People[c.Me].HasRole(meeting.Chair) && !s.MayChair(c.Me) && c.WouldCommandChangeState(meeting.PassChair{To: c.Me})
 	out.CanStartBreak = c.WouldCommandChangeState(meeting.PauseSitting{})
 	out.CanExtendBreak = s.Phase == meeting.Paused && c.WouldAcceptCommand(meeting.PauseSitting{})
@@ -44,7 +48,9 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 		out.Waiting.CountedItem != "" // enabled so that the console can explain that the vote must be announced first
 	out.CanUndoSittingOpening = c.WouldCommandChangeState(meeting.EndSitting{Undo: true})
 	out.CanCloseMeeting = c.WouldCommandChangeState(meeting.Close{})
-	out.ProjectorMode, out.CanSetProjectorMode, out.HasSeats = s.ProjectorView, c.WouldAcceptCommand(meeting.SetProjectorView{}), s.Seating.Shape != seating.NoSeatingPlan
+	out.ProjectorMode = s.ProjectorView
+	out.CanSetProjectorMode = c.WouldAcceptCommand(meeting.SetProjectorView{})
+	out.HasSeats = s.Seating.Shape != seating.NoSeatingPlan
 	out.DraftConclusions = c.ItemsWithDraftConclusion()
 	out.CanHandOverChair = slices.ContainsFunc(out.ChairCandidates, func(p device.PersonRow) bool { return c.WouldCommandChangeState(meeting.PassChair{To: p.ID}) })
 	out.TotalPlannedTime, out.TotalUsedTime = sumAgendaDurations(out.Items)
@@ -122,7 +128,8 @@ func (c meetingContext) nextAgendaStep() Step {
 	st := Step{Kind: StepStartItem, LabelTranslationKey: "chair.start_item", LabelArgs: []string{c.State.ItemNumber(to)}, Item: to,
 		command: meeting.SetItemState{Item: to, To: meeting.Running}}
 	if cur != "" {
-		st.Kind, st.LabelTranslationKey = StepNextItem, "chair.next_item"
+		st.Kind = StepNextItem
+		st.LabelTranslationKey = "chair.next_item"
 	}
 	return st
 }
@@ -188,28 +195,39 @@ func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 		case v.Plan.InAdvance:
 			continue
 		case v.State == meeting.AcceptingBallots:
-			st.Kind, st.LabelTranslationKey, st.command = StepCloseVote, "vote.chair.close", meeting.CloseVote{Item: item, Vote: v.ID}
+			st.Kind = StepCloseVote
+			st.LabelTranslationKey = "vote.chair.close"
+			st.command = meeting.CloseVote{Item: item, Vote: v.ID}
 			return st
 		case v.State == meeting.PollClosed:
-			st.Kind, st.LabelTranslationKey = StepCountingBallots, "vote.chair.counting"
+			st.Kind = StepCountingBallots
+			st.LabelTranslationKey = "vote.chair.counting"
 			return st
 		case v.State == meeting.Tallied:
-			st.Kind, st.LabelTranslationKey, st.recounts = StepAnnounceResult, "vote.chair.announce", v.Recounts
+			st.Kind = StepAnnounceResult
+			st.LabelTranslationKey = "vote.chair.announce"
+			st.recounts = v.Recounts
 			st.command = meeting.AnnounceVote{Item: item, Vote: v.ID, Recounts: v.Recounts}
 			return st
 		case v.WasAnnounced() || c.State.Contents[item].MatterOf(v).IsSettled():
 			continue
 		case v.State == meeting.QuestionDisplayed && (posed.Kind == "" || v.Posed.After(posedAt)): // the projector also shows the latest question
-			st.Kind, st.LabelTranslationKey = StepOpenVote, "vote.chair.open"
+			st.Kind = StepOpenVote
+			st.LabelTranslationKey = "vote.chair.open"
 			st.command = meeting.OpenVote{Item: item, Vote: v.ID, PlanDigest: v.Plan.Digest()}
 			if v.Plan.Manual {
-				st.Kind, st.LabelTranslationKey, st.command = StepEnterTally, "vote.figures.enter", nil
+				st.Kind = StepEnterTally
+				st.LabelTranslationKey = "vote.figures.enter"
+				st.command = nil
 			}
-			posed, posedAt = st, v.Posed
+			posed = st
+			posedAt = v.Posed
 		case v.State == meeting.Prepared && !isUrgent && (prepared.Kind == "" || comesFirst(v)):
-			st.Kind, st.LabelTranslationKey = StepShowVoteQuestion, "vote.chair.pose"
+			st.Kind = StepShowVoteQuestion
+			st.LabelTranslationKey = "vote.chair.pose"
 			st.command = meeting.PoseVote{Item: item, Vote: v.ID, PlanDigest: v.Plan.Digest()}
-			prepared, isUrgent = st, comesFirst(v)
+			prepared = st
+			isUrgent = comesFirst(v)
 		}
 	}
 	if posed.Kind != "" {
@@ -225,7 +243,8 @@ func comesFirst(v meeting.Voting) bool { return v.Plan.Kind == meeting.Amendment
 func (c meetingContext) fillActingSecretary(out *ConsoleView) {
 	s := c.State
 	if s.MayChair(c.Me) && s.Presiding != c.Me {
-		out.RepresentedChairName, out.UserActsForChairWithoutConsent = c.PersonName(s.Presiding), slices.Contains(s.ActingWithoutConsent, c.Me)
+		out.RepresentedChairName = c.PersonName(s.Presiding)
+		out.UserActsForChairWithoutConsent = slices.Contains(s.ActingWithoutConsent, c.Me)
 	} else if len(s.ActingWithoutConsent) > 0 && s.Presiding == c.Me {
 		out.SecretaryActingWithoutConsent = agenda.PersonRowOf(s.People[s.ActingWithoutConsent[0]])
 	}

@@ -66,7 +66,8 @@ func TestNextStepReturnsToSkippedItems(t *testing.T) {
 		t.Errorf("with nothing left: %+v", next)
 	}
 	m.MustExecute("tuong", meeting.PauseSitting{})
-	if v := consoleView(m.View("tuong"), "m", agendatest.CommandTime); v.NextStep.Kind != StepEndBreak || v.CanStartBreak || !v.CanEndBreak || !v.CanExtendBreak {
+	v := consoleView(m.View("tuong"), "m", agendatest.CommandTime)
+	if v.NextStep.Kind != StepEndBreak || v.CanStartBreak || !v.CanEndBreak || !v.CanExtendBreak {
 		t.Errorf("in a break: %+v", v.NextStep)
 	}
 	if consoleView(m.View("ngan"), "m", agendatest.CommandTime).CanExtendBreak {
@@ -195,7 +196,8 @@ func TestRollCallCanStartRightAfterASitting(t *testing.T) {
 	if canCheckIn() {
 		t.Error("a member who leaves is asked to check in")
 	}
-	if m.MustExecute("van", meeting.RecordPresence{As: attendance.Present}); !canCheckIn() {
+	m.MustExecute("van", meeting.RecordPresence{As: attendance.Present})
+	if !canCheckIn() {
 		t.Error("the secretary has started the roll call, but members cannot check in")
 	}
 }
@@ -268,16 +270,19 @@ func TestOnlyAPassedMatterSettlesAnItem(t *testing.T) {
 		counts []int
 		want   bool
 	}{{meeting.Approval, []int{6, 0, 0}, true}, {meeting.Approval, []int{0, 6, 0}, false}, {meeting.Procedural, []int{6, 0, 0}, false}} {
-		m, item := agendatest.NewSitting(t, agendatest.Size{People: 8, Items: 1}), agendatest.Item(0)
+		m := agendatest.NewSitting(t, agendatest.Size{People: 8, Items: 1})
+		item := agendatest.Item(0)
 		plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
-		plan.Question, plan.Kind = "Thông qua?", c.kind
+		plan.Question = "Thông qua?"
+		plan.Kind = c.kind
 		m.MustExecute("tuong", meeting.PrepareVote{Item: item, Vote: "v", Plan: plan})
 		m.MustExecute("tuong", meeting.EnterManualTally{Item: item, Vote: "v", Tally: poll.ManualTally{Counts: c.counts, Cast: 6, Chairman: -1}})
 		m.MustExecute("tuong", meeting.AnnounceVote{Item: item, Vote: "v"})
 		if got := isSettled(m.State.Contents[item]); got != c.want {
 			t.Errorf("%+v: matters %+v", c, m.State.Contents[item].Matters())
 		}
-		if m.State.Contents[item].Votes[0].Plan.InAdvance = true; isSettled(m.State.Contents[item]) {
+		m.State.Contents[item].Votes[0].Plan.InAdvance = true
+		if isSettled(m.State.Contents[item]) {
 			t.Errorf("%+v: a vote in advance has settled the item", c)
 		}
 	}
@@ -285,7 +290,8 @@ func TestOnlyAPassedMatterSettlesAnItem(t *testing.T) {
 
 func TestItemThatTookAQuestionTakesTheOthers(t *testing.T) {
 	m := agendatest.NewSitting(t, agendatest.Size{People: 4, Items: 2})
-	first, second := agendatest.Item(0), agendatest.Item(1)
+	first := agendatest.Item(0)
+	second := agendatest.Item(1)
 	m.MustExecute("tuong", meeting.EnableQuestions{On: true})
 	for _, id := range []floor.QuestionID{"a", "b"} {
 		m.MustExecute(agendatest.Member(1), meeting.AskQuestion{Item: first, Question: id, To: agendatest.Member(2), Text: "Khi nào thu?"})
@@ -298,7 +304,8 @@ func TestItemThatTookAQuestionTakesTheOthers(t *testing.T) {
 	setKind := func(kind meeting.ItemKind) {
 		m.MustExecute("van", meeting.ChangeItem{ID: second, Type: kind, Details: meeting.ItemDetails{Title: "Hỏi đáp"}})
 	}
-	if setKind(meeting.ItemQuestions); !hasQuestions() {
+	setKind(meeting.ItemQuestions)
+	if !hasQuestions() {
 		t.Error("the item for questions passes over those that were sent ahead")
 	}
 	setKind(meeting.ItemDiscuss)

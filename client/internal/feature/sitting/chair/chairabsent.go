@@ -30,7 +30,8 @@ func (svc *Service) ChairAbsence() ChairAbsence {
 		return ChairAbsence{}
 	}
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
-		s, me := v.Meetings[id], v.Me.ID
+		s := v.Meetings[id]
+		me := v.Me.ID
 		presides := s.People[me].HasRole(meeting.Chair)
 		if s.ChairAwaySince.IsZero() || s.MayChair(me) || !presides && !s.People[me].HasRole(meeting.Secretary) || svc.agenda.IsInOtherSitting(id) {
 			continue

@@ -18,19 +18,28 @@ import (
 // Projector returns the view model of the projector. It depends only on the current state. It shows the meeting in
 // progress, or else a meeting that just ended, or else today's next meeting.
 func (svc *Service) Projector() ProjectorView {
-	v, deviceTime := svc.device.SessionView(), svc.device.Now()
+	v := svc.device.SessionView()
+	deviceTime := svc.device.Now()
 	out := ProjectorView{Status: agenda.SyncStatusOf(v), RoomName: v.Roster.Name, Now: v.Now(deviceTime)}
 	if m, awaited, ok := pickMeetingForProjector(v.MeetingList, out.Now); ok {
 		out = projectorView(v, m.ID, deviceTime)
 		if out.Meeting == "" { // not loaded, or no longer subscribed
 			p := meeting.Phase(m.Phase)
-			out.Meeting, out.Title, out.Phase, out.PhaseTranslationKey, out.Starts, out.Place = m.ID, m.Title, p, agenda.MessageKeyByPhase[p], m.Starts, m.Place
+			out.Meeting = m.ID
+			out.Title = m.Title
+			out.Phase = p
+			out.PhaseTranslationKey = agenda.MessageKeyByPhase[p]
+			out.Starts = m.Starts
+			out.Place = m.Place
 		}
 		out.AwaitingSitting = awaited && !agenda.IsSittingInProgress(out.Phase)
 	}
 	out.Emblem = v.Roster.Emblem
 	d := svc.device.JoinInfo()
-	out.RoomName, out.JoinURL, out.QRCodeLink, out.ShortKeyFingerprint = cmp.Or(out.RoomName, d.RoomName), d.URL, d.QRLink, d.KeyCode
+	out.RoomName = cmp.Or(out.RoomName, d.RoomName)
+	out.JoinURL = d.URL
+	out.QRCodeLink = d.QRLink
+	out.ShortKeyFingerprint = d.KeyCode
 	if out.Meeting != "" && d.QRLink != "" { // the QR code opens this meeting
 		out.QRCodeLink += "&" + protocol.CheckInParam + "=" + out.Meeting
 	}
@@ -93,15 +102,22 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	if !s.Exists() {
 		return out
 	}
-	out.Meeting, out.Title, out.Phase, out.PhaseTranslationKey = meetingID, s.Title, s.Phase, agenda.MessageKeyByPhase[s.Phase]
-	out.Starts, out.Place, out.BreakEndsAt, out.Mode = s.Starts, s.Place, s.ResumesAt, s.ProjectorView
+	out.Meeting = meetingID
+	out.Title = s.Title
+	out.Phase = s.Phase
+	out.PhaseTranslationKey = agenda.MessageKeyByPhase[s.Phase]
+	out.Starts = s.Starts
+	out.Place = s.Place
+	out.BreakEndsAt = s.ResumesAt
+	out.Mode = s.ProjectorView
 	if n := len(s.Sittings); n > 0 && !s.Starts.After(s.Sittings[n-1].Ended) {
 		out.Starts = time.Time{} // the planned start applies only to the first sitting
 	}
 	out.CurrentItemHidden = c.IsCurrentItemHidden()
 	if !agenda.IsSittingInProgress(s.Phase) {
 		expected := expectedAttendees.Get(v.Memo, meetingID, c.ForPeople())
-		out.ExpectedAttendees, out.GuestCount = expected.ExpectedAttendees, expected.GuestCount
+		out.ExpectedAttendees = expected.ExpectedAttendees
+		out.GuestCount = expected.GuestCount
 		return out
 	}
 	if out.CurrentItemHidden {
@@ -119,14 +135,18 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	}
 	out.Item = c.BuildItemRow(s.Current)
 	p := c.CurrentPresentation()
-	out.PresenterName, out.Position = p.PresenterName, p.Position
+	out.PresenterName = p.PresenterName
+	out.Position = p.Position
 	c.fillSpeakers(&out)
 	out.PresenterIsReporter = p.PresenterName != "" && !p.PresenterIsAbsent && s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
 	out.Vote = votes.BuildVoteOnProjector(v, meetingID, deviceTime, s.Current)
 	d, ok := s.Contents[p.Position.Item].Document(p.Position.Place.Document)
-	if shown, _ := d.Version(p.Position.Place.Version); ok && !v.Roster.ErasedFiles[shown.Hash] && v.WithheldCode(meetingID, p.Position.Item, d.Handling) == "" {
+	shown, _ := d.Version(p.Position.Place.Version)
+	if ok && !v.Roster.ErasedFiles[shown.Hash] && v.WithheldCode(meetingID, p.Position.Item, d.Handling) == "" {
 		out.Document = c.BuildDocumentRow(p.Position.Item, d)
-		out.DocumentHash, out.Page, out.PageCount = shown.Hash, p.Position.Place.Page, shown.Pages
+		out.DocumentHash = shown.Hash
+		out.Page = p.Position.Place.Page
+		out.PageCount = shown.Pages
 	}
 	if part, ok := v.Viewports[protocol.ItemStream(meetingID, string(s.Current))]; ok && part.Page == p.Position.Place {
 		out.Viewport = &part
@@ -143,7 +163,8 @@ func (c meetingContext) fillSpeakers(out *ProjectorView) {
 	if f.Speech.Person == "" {
 		return
 	}
-	out.SpeakerName, out.Questions = c.PersonName(f.Speech.Person), c.QuestionsBeingAnswered(c.State.Current)
+	out.SpeakerName = c.PersonName(f.Speech.Person)
+	out.Questions = c.QuestionsBeingAnswered(c.State.Current)
 	if c.State.ShowSpeakerClock {
 		out.SpeakerClock = new(c.SpeechClock(f.Speech))
 	}
@@ -153,7 +174,8 @@ func (c meetingContext) fillSpeakers(out *ProjectorView) {
 // not named, because their agenda items may be restricted.
 var expectedAttendees = memo.New("expected attendees", func(c agenda.MeetingContext) ProjectorView {
 	var names []ExpectedAttendee
-	guests, standIns := 0, c.State.StandIns()
+	guests := 0
+	standIns := c.State.StandIns()
 	for _, p := range c.Participants() {
 		answer := c.State.RSVPs[p.Person]
 		switch {

@@ -194,7 +194,8 @@ func TestProjectorRedactsRestrictedItemsUntilRunning(t *testing.T) {
 	withheld("between two items", 0)
 	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
 	m.MustExecute("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
-	if v := projectorView(m.View("screen"), "m", agendatest.CommandTime); v.Item.Title != "Nhân sự" || len(v.Items) == 0 || v.Items[0].Title != "Nhân sự" {
+	v := projectorView(m.View("screen"), "m", agendatest.CommandTime)
+	if v.Item.Title != "Nhân sự" || len(v.Items) == 0 || v.Items[0].Title != "Nhân sự" {
 		t.Errorf("while the item runs: %q, %+v", v.Item.Title, v.Items)
 	}
 }

@@ -121,7 +121,8 @@ func (c meetingContext) nextSteps() (next, alternative Step, stage Stage) {
 			alternative = Step{Kind: StepOpenSitting, LabelTranslationKey: "chair.open_next_sitting", command: meeting.OpenSitting{}}
 		}
 	}
-	next.Enabled, alternative.Enabled = c.canPerform(next), c.canPerform(alternative)
+	next.Enabled = c.canPerform(next)
+	alternative.Enabled = c.canPerform(alternative)
 	return next, alternative, stage
 }
 

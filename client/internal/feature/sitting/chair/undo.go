@@ -35,11 +35,15 @@ func (svc *Service) SubmitWithUndo(meetingID string, cmd meeting.Command) (err e
 	v := svc.device.SessionView()
 	s := v.Meetings[meetingID]
 	was := s.Current
-	if err = svc.device.Submit(meetingID, addPreconditionsToCommand(s, cmd)); err != nil || was == "" || svc.device.SessionView().Meetings[meetingID].Current == was {
+	err = svc.device.Submit(meetingID, addPreconditionsToCommand(s, cmd))
+	if err != nil || was == "" || svc.device.SessionView().Meetings[meetingID].Current == was {
 		return err
 	}
 	undo := captureUndoState(s, was)
-	undo.meetingID, undo.leftByPerson, undo.leftAt, undo.sitting = meetingID, v.Me.ID, svc.device.Now(), len(s.Sittings)
+	undo.meetingID = meetingID
+	undo.leftByPerson = v.Me.ID
+	undo.leftAt = svc.device.Now()
+	undo.sitting = len(s.Sittings)
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.undoState = undo
@@ -52,7 +56,8 @@ func (svc *Service) SubmitWithUndo(meetingID string, cmd meeting.Command) (err e
 func addPreconditionsToCommand(s meeting.State, cmd meeting.Command) meeting.Command {
 	switch c := cmd.(type) {
 	case meeting.SetItemState:
-		c.ExpectedState, c.ExpectedCurrent = s.Items[c.Item].State, s.Current
+		c.ExpectedState = s.Items[c.Item].State
+		c.ExpectedCurrent = s.Current
 		return c
 	case meeting.PauseSitting:
 		c.Sitting = len(s.Sittings)
@@ -70,7 +75,8 @@ func addPreconditionsToCommand(s meeting.State, cmd meeting.Command) meeting.Com
 // captureUndoState saves an item's speaker queue, guests and presenter, which are cleared when the chair leaves the
 // item.
 func captureUndoState(s meeting.State, item meeting.ItemID) itemUndoState {
-	content, guests := s.Contents[item], s.Items[item].Guests
+	content := s.Contents[item]
+	guests := s.Items[item].Guests
 	undo := itemUndoState{item: item, speakerQueue: slices.Clone(content.Floor.Requests), presenter: content.Presenter}
 	if speech := content.Floor.Speech; speech.Person != "" {
 		undo.speakerQueue = slices.Insert(undo.speakerQueue, 0, floor.RequestToSpeak{Person: speech.Person, Kind: speech.Kind})

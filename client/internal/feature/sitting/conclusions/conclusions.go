@@ -45,7 +45,8 @@ func buildView(c agenda.MeetingContext, item meeting.ItemID) View {
 	if !out.ItemVisible {
 		return out
 	}
-	out.Item, out.CanWrite = c.BuildItemRow(item), c.State.MayRecordConclusion(c.Me, item)
+	out.Item = c.BuildItemRow(item)
+	out.CanWrite = c.State.MayRecordConclusion(c.Me, item)
 	if all := c.Conclusions(item); len(all) > 0 {
 		out.EarlierRevisions = all[1:]
 	}

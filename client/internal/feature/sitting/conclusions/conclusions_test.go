@@ -23,7 +23,8 @@ func TestConclusionPermissionsByRole(t *testing.T) {
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	m.MustExecute("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
-	if v := seen("van"); !v.CanWrite || v.CanApprove || v.CanShowOnProjector || v.Item.Conclusion.Revision != 0 || len(v.Speakers) != 1 || v.Speakers[0].Name != "Ngân" {
+	v := seen("van")
+	if !v.CanWrite || v.CanApprove || v.CanShowOnProjector || v.Item.Conclusion.Revision != 0 || len(v.Speakers) != 1 || v.Speakers[0].Name != "Ngân" {
 		t.Errorf("before anything is written: %+v", v)
 	}
 	for _, text := range []string{"Một", "Hai"} {

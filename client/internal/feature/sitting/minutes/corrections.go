@@ -95,7 +95,8 @@ func (c meetingContext) attendees(sitting int) (out []Attendee) {
 		last, corrected := c.State.Secretariat[""].AttendanceCorrection(sitting, p.Person)
 		row := Attendee{PersonRow: agenda.PersonRowOf(p), Stay: stays[p.Person].Stay(), Excuse: last.Excuse, Correction: c.correction(last)}
 		if reply := c.State.InvitationAnswerOf(p.Person); !corrected && len(row.Spans) == 0 && reply.Reason != "" {
-			row.As, row.Excuse = attendance.Absent, reply.Reason
+			row.As = attendance.Absent
+			row.Excuse = reply.Reason
 		}
 		out = append(out, row)
 	}

@@ -89,7 +89,8 @@ func New(d device.Host) *Service {
 	d.AddHooks(device.FeatureHooks{OnLoginStart: func(login *device.Login) {
 		svc.mu.Lock()
 		defer svc.mu.Unlock()
-		svc.login, svc.draftsByMeeting = login, nil
+		svc.login = login
+		svc.draftsByMeeting = nil
 		login.UserCache.LoadJSON(draftsRecord, &svc.draftsByMeeting)
 	}})
 	return svc
@@ -115,9 +116,12 @@ func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDra
 	if !out.CanTakeNotes {
 		return out
 	}
-	on, at := c.itemForNextNote(itemID), c.Now
+	on := c.itemForNextNote(itemID)
+	at := c.Now
 	if !draft.StartedAt.IsZero() {
-		on, at, out.TypingSince = draft.Item, draft.StartedAt, draft.StartedAt
+		on = draft.Item
+		at = draft.StartedAt
+		out.TypingSince = draft.StartedAt
 	}
 	out.Target = c.noteTarget(on, c.State.ItemNumbers())
 	speaker := c.State.Contents[on].Floor.SpeakerAt(at)
@@ -126,7 +130,8 @@ func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDra
 	out.SpeakerIsAbsent = c.State.People[speaker].Member && presence != attendance.Present && presence != attendance.AttendsByPhone
 	out.Questions = c.QuestionsBeingAnswered(on)
 	if v, ok := c.State.Contents[on].ActiveVote(); ok && v.State == meeting.AcceptingBallots {
-		out.VotedCount, out.VoterCount = c.Voted(on, v).Len(), len(v.Roll.Voters)
+		out.VotedCount = c.Voted(on, v).Len()
+		out.VoterCount = len(v.Roll.Voters)
 	}
 	out.NeedsAmendedText = slices.ContainsFunc(c.State.Contents[on].Votes, func(v meeting.Voting) bool {
 		if v.State != meeting.Prepared || v.Plan.Kind != meeting.Adoption {
@@ -183,7 +188,8 @@ func (c meetingContext) itemWithNewestNote(notesByItem map[meeting.ItemID][]secr
 	var last time.Time
 	for _, id := range append([]meeting.ItemID{""}, c.State.Agenda...) {
 		if n := len(notesByItem[id]); n > 0 && !notesByItem[id][n-1].At.Before(last) {
-			newest, last = id, notesByItem[id][n-1].At
+			newest = id
+			last = notesByItem[id][n-1].At
 		}
 	}
 	return newest

@@ -30,7 +30,8 @@ func TestNoteUsesTimeOfFirstKeystroke(t *testing.T) {
 	m := meetingInSitting(t)
 	d := devicetest.New(t, m.View("van"), agendatest.CommandTime.Add(time.Minute))
 	c := New(d)
-	if v := c.NotesView("m", "", 10); !v.CanTakeNotes || v.Target.ID != "1" || !v.Target.Running || v.Speaker != "Ngân" || !v.TypingSince.IsZero() {
+	v := c.NotesView("m", "", 10)
+	if !v.CanTakeNotes || v.Target.ID != "1" || !v.Target.Running || v.Speaker != "Ngân" || !v.TypingSince.IsZero() {
 		t.Errorf("before anything is written: %+v", v)
 	}
 	c.UpdateNoteDraft("m", "", "Đ")

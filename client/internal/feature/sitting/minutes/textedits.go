@@ -60,7 +60,9 @@ type pendingEdit struct {
 const maxSentTexts = 20
 
 func (e *pendingEdit) rebase(p protocol.Passage) {
-	e.ETag, e.BaseText, e.conflict = p.ETag, p.Text, false
+	e.ETag = p.ETag
+	e.BaseText = p.Text
+	e.conflict = false
 }
 
 // TextEdits merges the server's text of a generated document with the user's unsaved edits, and decides what to send
@@ -104,7 +106,8 @@ func (t *TextEdits) pendingEdit(id string) *pendingEdit {
 // Passages returns the document in order, followed by the orphaned passages. The result includes the appended passage
 // with the ID openID even while it is empty.
 func (t *TextEdits) Passages(openID string) []Passage {
-	out, shown := make([]Passage, 0, len(t.text.Passages)+1), map[*pendingEdit]bool{}
+	out := make([]Passage, 0, len(t.text.Passages)+1)
+	shown := map[*pendingEdit]bool{}
 	add := func(p protocol.Passage, orphaned bool) {
 		e := t.pendingEdit(p.ID)
 		shown[e] = true
@@ -139,8 +142,12 @@ func merge(p protocol.Passage, e *pendingEdit, orphaned bool) Passage {
 	if !out.Edited {
 		out.GeneratedText = p.Text
 	}
-	out.Text, out.Edited, out.SourceChanged = e.Text, !e.Undo, p.SourceChanged && e.Unreviewed && !e.Undo
-	out.Conflict, out.ServerText, out.ErrorCode = e.conflict, p.Text, e.errorCode
+	out.Text = e.Text
+	out.Edited = !e.Undo
+	out.SourceChanged = p.SourceChanged && e.Unreviewed && !e.Undo
+	out.Conflict = e.conflict
+	out.ServerText = p.Text
+	out.ErrorCode = e.errorCode
 	return out
 }
 
@@ -159,7 +166,8 @@ func (t *TextEdits) edit(id string) *pendingEdit {
 // SetText records typed text. An empty text omits the passage from the document.
 func (t *TextEdits) SetText(id, typed string) {
 	e := t.edit(id)
-	e.Text, e.Undo = typed, false
+	e.Text = typed
+	e.Undo = false
 	if utf8.RuneCountInString(typed) > protocol.MaxPassage {
 		e.errorCode = "too_long"
 	}
@@ -170,7 +178,8 @@ func (t *TextEdits) Revert(id string) {
 	p, _ := t.text.Passage(id)
 	e := t.edit(id)
 	e.rebase(p)
-	e.Text, e.Undo = p.Text, true
+	e.Text = p.Text
+	e.Undo = true
 	if !p.At.IsZero() {
 		e.Text = p.GeneratedText
 	}

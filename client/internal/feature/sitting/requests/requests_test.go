@@ -24,7 +24,8 @@ func TestRequestViewByRole(t *testing.T) {
 	}
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("ngan", meeting.RequestService{Call: "a", Type: secretariat.ServiceKindQuestion, Text: "Ở đâu?"})
-	if v := viewAs(m, "ngan"); !v.CanRequestAssistance || v.CanHandleRequests || v.CanSendAnnouncements || len(v.OwnRequests) != 1 || len(v.OpenRequests) != 0 {
+	v := viewAs(m, "ngan")
+	if !v.CanRequestAssistance || v.CanHandleRequests || v.CanSendAnnouncements || len(v.OwnRequests) != 1 || len(v.OpenRequests) != 0 {
 		t.Errorf("who called: %+v", v)
 	}
 	if v := viewAs(m, "van"); !v.CanHandleRequests || !v.CanSendAnnouncements || len(v.OpenRequests) != 1 || v.OpenRequests[0].Requester.Name != "Ngân" || len(v.OwnRequests) != 0 {

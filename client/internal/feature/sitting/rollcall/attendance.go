@@ -125,7 +125,8 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 	if !out.MeetingExists {
 		return out
 	}
-	out.Title, out.Quorum = c.State.Title, QuorumForAttendanceList(c)
+	out.Title = c.State.Title
+	out.Quorum = QuorumForAttendanceList(c)
 	out.HasSitting = len(c.State.Sittings) > 0
 	isSecretary := c.State.People[c.Me].HasRole(meeting.Secretary)
 	out.CanRecordAttendance = isSecretary && c.State.MayCheckIn(c.Me, c.CalendarTime())
@@ -133,20 +134,27 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 		out.OpensAt = c.State.Starts.Add(-meeting.CheckInWindow)
 	}
 	out.CanStartNext = out.CanRecordAttendance && agenda.SittingJustEnded(c.State, c.Now)
-	sheet, due, sitting := c.State.RollCall(0), time.Time{}, meeting.Sitting{}
+	sheet := c.State.RollCall(0)
+	due := time.Time{}
+	sitting := meeting.Sitting{}
 	out.SittingNumber = len(c.State.Sittings) + 1
 	if n := len(c.State.Sittings); n > 0 {
 		sitting = c.State.Sittings[n-1]
 		switch {
 		case agenda.IsSittingInProgress(c.State.Phase):
-			out.SittingNumber, due = n, c.State.ArrivalDeadline()
+			out.SittingNumber = n
+			due = c.State.ArrivalDeadline()
 		case showsAttendanceOfEndedSitting(c):
-			out.SittingNumber, due, sheet = n, c.State.ArrivalDeadline(), c.State.RollCall(n)
+			out.SittingNumber = n
+			due = c.State.ArrivalDeadline()
+			sheet = c.State.RollCall(n)
 		}
 	}
 	people := invitees.Get(c.View.Memo, c.ID, inviteesInput{c.ForPeople(), isSecretary})
 	list := attendees.Get(c.View.Memo, c.ID, attendeesInput{people, sheet, due, sitting.Started, sitting.Ended})
-	out.Rows, out.StandInCount, out.OtherAttendeeCount = list.Rows, list.StandInCount, list.OtherAttendeeCount
+	out.Rows = list.Rows
+	out.StandInCount = list.StandInCount
+	out.OtherAttendeeCount = list.OtherAttendeeCount
 	return out
 }
 
@@ -192,7 +200,9 @@ var attendees = memo.New("roll call", func(in attendeesInput) (out AttendanceVie
 	for i := range out.Rows {
 		row := &out.Rows[i]
 		last := in.Register.LatestEntry(row.ID)
-		row.Presence, row.Since, row.ArrivedLate = last.As, last.At, !row.mayComeLate && attendance.IsLate(stays[row.ID].Arrived, in.Due)
+		row.Presence = last.As
+		row.Since = last.At
+		row.ArrivedLate = !row.mayComeLate && attendance.IsLate(stays[row.ID].Arrived, in.Due)
 		switch {
 		case row.IsMember || row.Presence != attendance.Present:
 		case row.StandInFor != "":

@@ -27,7 +27,8 @@ func TestAttendanceListsMembersFirstAndCountsOthersSeparately(t *testing.T) {
 	m.MustExecute("van", meeting.RecordPresence{People: []meeting.PersonID{"tuong", "thay", "khach"}, As: attendance.Present})
 	v := m.View("van")
 	out := attendanceView(agenda.NewMeetingContext(v, "m", agendatest.CommandTime))
-	if q := out.Quorum; q.Members != 2 || q.Present != 1 || q.Needed != 2 || q.RuleCitation != "" || !out.CanRecordAttendance || out.StandInCount != 1 || out.OtherAttendeeCount != 1 {
+	q := out.Quorum
+	if q.Members != 2 || q.Present != 1 || q.Needed != 2 || q.RuleCitation != "" || !out.CanRecordAttendance || out.StandInCount != 1 || out.OtherAttendeeCount != 1 {
 		t.Errorf("%+v", out)
 	}
 	if len(out.Rows) != 5 || out.Rows[0].ID != "tuong" || out.Rows[1].ID != "ngan" {
@@ -65,12 +66,14 @@ func TestNoCheckInRightAfterSitting(t *testing.T) {
 }
 
 func TestSecretaryIsToldWhenTheRollCallOpens(t *testing.T) {
-	m, starts := agendatest.New(t), agendatest.CommandTime.Add(24*time.Hour)
+	m := agendatest.New(t)
+	starts := agendatest.CommandTime.Add(24 * time.Hour)
 	m.MustExecute("van", meeting.Describe{Description: meeting.Description{Title: "Giao ban", Starts: starts}})
 	m.MustExecute("van", meeting.Publish{})
 	opens := starts.Add(-meeting.CheckInWindow)
 	for now, want := range map[time.Time]time.Time{agendatest.CommandTime: opens, opens: {}} {
-		if got := attendanceView(agenda.NewMeetingContext(m.View("van"), "m", now)); !got.OpensAt.Equal(want) || got.CanRecordAttendance != want.IsZero() {
+		got := attendanceView(agenda.NewMeetingContext(m.View("van"), "m", now))
+		if !got.OpensAt.Equal(want) || got.CanRecordAttendance != want.IsZero() {
 			t.Errorf("at %v: opens at %v, may record: %t", now, got.OpensAt, got.CanRecordAttendance)
 		}
 	}

@@ -51,7 +51,8 @@ func (svc *Service) Seats(meetingID string) SeatsView {
 	if !ok {
 		hall = c.View.Roster.HallNamed(c.State.Place)
 	}
-	if out.HallHasSeatMap = hall.Plan.Shape != seating.NoSeatingPlan; c.View.Me.IsSecretary() {
+	out.HallHasSeatMap = hall.Plan.Shape != seating.NoSeatingPlan
+	if c.View.Me.IsSecretary() {
 		out.Hall = roster.Hall{ID: hall.ID, Name: cmp.Or(hall.Name, c.State.Place), Plan: c.State.Seating}
 	}
 	return out
@@ -61,7 +62,8 @@ func (svc *Service) Seats(meetingID string) SeatsView {
 func BuildSeatsView(c agenda.MeetingContext) SeatsView {
 	list := attendanceView(c)
 	out := seats.Get(c.View.Memo, c.ID, seatsInput{list.Rows, c.State.Seating, c.State.Contents[c.State.Current].Floor.Speech.Person})
-	out.Status, out.MeetingExists = list.Status, list.MeetingExists
+	out.Status = list.Status
+	out.MeetingExists = list.MeetingExists
 	out.CanAssignSeats = c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.Phase != meeting.Closed
 	return out
 }
@@ -73,7 +75,8 @@ type seatsInput struct {
 }
 
 var seats = memo.New("seats", func(list seatsInput) SeatsView {
-	plan, speaker := list.Plan, list.Speaker
+	plan := list.Plan
+	speaker := list.Speaker
 	out := SeatsView{Shape: plan.Shape}
 	room := seating.NewLayout(plan.Shape, plan.Seats)
 	out.Width, out.Height = room.Width, room.Height
@@ -84,7 +87,9 @@ var seats = memo.New("seats", func(list seatsInput) SeatsView {
 	for i, at := range room.Seats {
 		row := SeatRow{Number: i + 1, Location: at}
 		if who := plan.Occupant(i + 1); who != "" {
-			row.Person, row.Presence, row.IsSpeaking = people[who].PersonRow, people[who].Presence, who == speaker
+			row.Person = people[who].PersonRow
+			row.Presence = people[who].Presence
+			row.IsSpeaking = who == speaker
 			row.IsGuest = people[who].IsGuest
 			delete(people, who)
 		}

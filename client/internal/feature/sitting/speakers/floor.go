@@ -96,20 +96,26 @@ func floorView(c agenda.MeetingContext) SpeakerQueueView {
 	if !known || !agenda.IsSittingInProgress(s.Phase) || !s.MaySeeItem(c.Me, s.Current) {
 		return SpeakerQueueView{}
 	}
-	out, f := SpeakerQueueView{Item: s.Current, MeetingTitle: s.Title, ItemNumber: s.ItemNumber(s.Current)}, content.Floor
+	out := SpeakerQueueView{Item: s.Current, MeetingTitle: s.Title, ItemNumber: s.ItemNumber(s.Current)}
+	f := content.Floor
 	if who := f.Speech.Person; who != "" {
 		p, _ := s.Person(who)
 		out.Speaker = Speaker{agenda.PersonRowOf(p), c.SpeechClock(f.Speech)}
-		if out.IsSpeaking = who == c.Me; out.IsSpeaking {
-			out.SpeakingNote, out.Questions = c.View.Notes[c.ID].SpeakingNote(out.Item), c.QuestionsBeingAnswered(out.Item)
+		out.IsSpeaking = who == c.Me
+		if out.IsSpeaking {
+			out.SpeakingNote = c.View.Notes[c.ID].SpeakingNote(out.Item)
+			out.Questions = c.QuestionsBeingAnswered(out.Item)
 		}
 	}
 	order := f.PositionOfKind(c.Me, floor.PointOfOrder)
-	out.QueuePosition, out.HasPointOfOrder = cmp.Or(f.PositionOfKind(c.Me, floor.NewPoint), order), order > 0
-	out.QueueLength, out.QueueClosed = len(f.Requests), f.Closed
+	out.QueuePosition = cmp.Or(f.PositionOfKind(c.Me, floor.NewPoint), order)
+	out.HasPointOfOrder = order > 0
+	out.QueueLength = len(f.Requests)
+	out.QueueClosed = f.Closed
 	if out.QueuePosition > 0 {
 		own := f.Requests[out.QueuePosition-1]
-		out.RequestKind, out.Topic = own.Kind, own.Topic
+		out.RequestKind = own.Kind
+		out.Topic = own.Topic
 		out.IsRequestUnsent = agenda.HasDelayed(c, func(r meeting.RequestFloor) bool { return r.Item == s.Current && c.IsMe(r.Person) })
 	}
 	out.CanRequestToSpeak = c.WouldCommandChangeState(meeting.RequestFloor{Item: s.Current, Type: floor.NewPoint}) && out.QueuePosition == 0
@@ -119,7 +125,10 @@ func floorView(c agenda.MeetingContext) SpeakerQueueView {
 	out.CanAddSpeakers = out.CanGiveFloor || s.People[c.Me].HasRole(meeting.Secretary)
 	var spoken map[meeting.PersonID]floor.SpeakingStats
 	if out.CanAddSpeakers {
-		out.SortOrder, out.TimeLimit, out.ClockOnProjector, spoken = f.Sorted, lastTimeLimit(s), s.ShowSpeakerClock, s.SpeakingStats(c.Now)
+		out.SortOrder = f.Sorted
+		out.TimeLimit = lastTimeLimit(s)
+		out.ClockOnProjector = s.ShowSpeakerClock
+		spoken = s.SpeakingStats(c.Now)
 	}
 	for _, w := range f.Requests {
 		p, _ := s.Person(w.Person)
@@ -134,10 +143,12 @@ func lastTimeLimit(s meeting.State) time.Duration {
 	var seconds int
 	for _, c := range s.Contents {
 		if f := c.Floor.Speech; f.Person != "" && f.Since.After(at) {
-			at, seconds = f.Since, f.Seconds
+			at = f.Since
+			seconds = f.Seconds
 		}
 		if n := len(c.Floor.History); n > 0 && c.Floor.History[n-1].From.After(at) {
-			at, seconds = c.Floor.History[n-1].From, c.Floor.History[n-1].Seconds
+			at = c.Floor.History[n-1].From
+			seconds = c.Floor.History[n-1].Seconds
 		}
 	}
 	return time.Duration(seconds) * time.Second
@@ -146,7 +157,8 @@ func lastTimeLimit(s meeting.State) time.Duration {
 // SpeakerCandidates lists the people who could be given the floor and are neither speaking nor queued.
 func (svc *Service) SpeakerCandidates(meetingID string) []device.PersonRow {
 	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
-	s, f := c.State, c.State.Contents[c.State.Current].Floor
+	s := c.State
+	f := c.State.Contents[c.State.Current].Floor
 	var out []device.PersonRow
 	for _, p := range c.Participants() {
 		if !p.HasRole(meeting.Projector) && s.MaySeeItem(p.Person, s.Current) && f.QueuePosition(p.Person) == 0 && f.Speech.Person != p.Person {

@@ -101,7 +101,8 @@ func TestExtraTimeIsForOneSpeaker(t *testing.T) {
 		t.Fatal(err)
 	}
 	m.MustExecute("tuong", d.TakeCommands()[0])
-	if d.SetView(m.View("tuong")); svc.Floor("m").TimeLimit != 5*time.Minute {
+	d.SetView(m.View("tuong"))
+	if svc.Floor("m").TimeLimit != 5*time.Minute {
 		t.Errorf("the next speaker gets %v", svc.Floor("m").TimeLimit)
 	}
 }

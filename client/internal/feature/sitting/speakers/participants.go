@@ -32,7 +32,8 @@ func (svc *Service) Participants(meetingID string) []Participant {
 }
 
 var participants = memo.New("people tab", func(c agenda.MeetingContext) (out []Participant) {
-	s, hasSpoken := c.State, map[meeting.PersonID]bool{}
+	s := c.State
+	hasSpoken := map[meeting.PersonID]bool{}
 	for item, content := range s.Contents {
 		if s.MaySeeItem(c.Me, item) {
 			for _, speech := range content.Floor.History {
@@ -89,10 +90,12 @@ func debate(c agenda.MeetingContext, item meeting.ItemID) (out Debate) {
 	if !c.State.MaySeeItem(c.Me, item) {
 		return out
 	}
-	f, isListed := c.State.Contents[item].Floor, map[meeting.PersonID]bool{}
+	f := c.State.Contents[item].Floor
+	isListed := map[meeting.PersonID]bool{}
 	for _, speech := range f.History {
 		if !isListed[speech.Person] {
-			isListed[speech.Person], out.Speakers = true, append(out.Speakers, c.PersonName(speech.Person))
+			isListed[speech.Person] = true
+			out.Speakers = append(out.Speakers, c.PersonName(speech.Person))
 		}
 	}
 	var carriedOver []floor.Question

@@ -40,7 +40,9 @@ func New(d device.Host) *Service {
 func (svc *Service) onLoginStart(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	svc.login, svc.speechLimitByMeeting, svc.refusedByMeeting = login, map[string]time.Duration{}, map[string][]meeting.AskQuestion{}
+	svc.login = login
+	svc.speechLimitByMeeting = map[string]time.Duration{}
+	svc.refusedByMeeting = map[string][]meeting.AskQuestion{}
 	login.UserCache.LoadJSON(speechLimitRecord, &svc.speechLimitByMeeting)
 	login.UserCache.LoadJSON(refusedRecord, &svc.refusedByMeeting)
 }

@@ -233,7 +233,9 @@ func (svc *Service) runNextBallotSteps(login *userVotingState, r ballotRecord) (
 	}
 	if r.Stage == ballotStageSigned {
 		if err = svc.castSecretBallot(login, r); err == nil {
-			r.Stage, r.At, r.Signature = ballotStageCounted, svc.device.SessionView().Now(svc.device.Now()), nil
+			r.Stage = ballotStageCounted
+			r.At = svc.device.SessionView().Now(svc.device.Now())
+			r.Signature = nil
 			svc.saveBallot(login, r)
 		}
 	}
@@ -246,7 +248,8 @@ func (svc *Service) runNextBallotSteps(login *userVotingState, r ballotRecord) (
 	case isRetryable(err):
 		return true
 	}
-	r.Stage, r.ErrorCode = ballotStageRefused, device.ErrorCode(err)
+	r.Stage = ballotStageRefused
+	r.ErrorCode = device.ErrorCode(err)
 	svc.saveBallot(login, r)
 	svc.noticeIfLate(r.Meeting, r.ErrorCode)
 	return false
@@ -333,7 +336,9 @@ func (svc *Service) confirmNonSecretBallot(login *userVotingState, r ballotRecor
 	mc := newMeetingContext(svc.device.SessionView(), r.Meeting, svc.device.Now())
 	v, ok := mc.findVote(r.VoteRef)
 	if ok && mc.ballotView(r.Item, v, r).BallotState == BallotCounted {
-		r.Stage, r.At, r.Previous = ballotStageCounted, mc.Now, nil
+		r.Stage = ballotStageCounted
+		r.At = mc.Now
+		r.Previous = nil
 		svc.saveBallot(login, r)
 	}
 	return false
@@ -353,9 +358,15 @@ func (svc *Service) onBallotRefused(meetingID string, cast meeting.CastVote, cod
 	if login == nil || r.IsSecret || cast.Person != "" && cast.Person != svc.device.SessionView().Me.ID {
 		return
 	}
-	r.VoteRef, r.Stage, r.ErrorCode, r.Ballot = ref, ballotStageRefused, device.TranslatableErrorCode(code), cast.Ballot
+	r.VoteRef = ref
+	r.Stage = ballotStageRefused
+	r.ErrorCode = device.TranslatableErrorCode(code)
+	r.Ballot = cast.Ballot
 	if r.Previous != nil {
-		r.Stage, r.ErrorCode, r.Ballot, r.Previous = ballotStageCounted, "", *r.Previous, nil
+		r.Stage = ballotStageCounted
+		r.ErrorCode = ""
+		r.Ballot = *r.Previous
+		r.Previous = nil
 	}
 	svc.saveBallot(login, r)
 }
@@ -365,7 +376,9 @@ func (svc *Service) verifyBallot(login *userVotingState, r ballotRecord) (retry 
 	mc := newMeetingContext(svc.device.SessionView(), r.Meeting, svc.device.Now())
 	v, ok := mc.findVote(r.VoteRef)
 	if ok && v.State == meeting.Cancelled {
-		r.Stage, r.Seed, r.Ballot = ballotStageDone, nil, poll.Ballot{}
+		r.Stage = ballotStageDone
+		r.Seed = nil
+		r.Ballot = poll.Ballot{}
 		svc.saveBallot(login, r)
 	}
 	if !ok || !v.WasAnnounced() || v.Digest == "" || r.PublishedListCheck != "" {
@@ -377,7 +390,9 @@ func (svc *Service) verifyBallot(login *userVotingState, r ballotRecord) (retry 
 	}
 	r.PublishedListCheck = r.verifyPublishedList(list, v)
 	if r.PublishedListCheck == BallotFoundInList {
-		r.Stage, r.Seed, r.Ballot = ballotStageDone, nil, poll.Ballot{}
+		r.Stage = ballotStageDone
+		r.Seed = nil
+		r.Ballot = poll.Ballot{}
 	}
 	svc.saveBallot(login, r)
 	return false

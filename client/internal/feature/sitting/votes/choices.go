@@ -77,13 +77,16 @@ func (s VoteSettings) applyToPlan(p *meeting.VotePlan) {
 		p.Poll.Options = answers
 	}
 	if s.Electors != "" {
-		p.Electors, p.Named = s.Electors, nil
+		p.Electors = s.Electors
+		p.Named = nil
 	}
 	if s.Electors == meeting.NamedElectors {
 		p.Named = slices.Clone(s.NamedVoters)
 	}
-	p.Poll.AllowChanges, p.Poll.AllowRemarks = s.AllowChanges && open, s.AllowRemarks && open
-	p.AllowLate, p.AutoClose = s.AllowLateVoters, s.AutoClose
+	p.Poll.AllowChanges = s.AllowChanges && open
+	p.Poll.AllowRemarks = s.AllowRemarks && open
+	p.AllowLate = s.AllowLateVoters
+	p.AutoClose = s.AutoClose
 	p.WaitForOffline = s.WaitForDisconnected && !p.InAdvance
 }
 

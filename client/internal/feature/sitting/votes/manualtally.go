@@ -53,7 +53,8 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 		return form, false
 	}
 	status := svc.fetchedStatus(ref)
-	roll, p := mc.State.RollForManualTally(ref.Item, v), v.Plan.Poll
+	roll := mc.State.RollForManualTally(ref.Item, v)
+	p := v.Plan.Poll
 	form = ManualTallyView{VoteRef: ref, PlanDigest: v.Plan.Digest(), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
 		Choices: mc.buildChoices(p.Options), Grades: mc.buildChoices(p.Grades), PresentCount: roll.CountVotersPresent(),
 		MaxSelectedOptions: max(1, p.MaxChoices), IsCorrection: v.State == meeting.Announced,

@@ -16,9 +16,11 @@ func TestPassedAmendmentAwaitsItsText(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 2)
 	adoption, _ := meeting.VoteTemplate(meeting.TemplateResolution)
-	adoption.Question, adoption.About.Document = "Thông qua", "doc"
+	adoption.Question = "Thông qua"
+	adoption.About.Document = "doc"
 	amendment := adoption
-	amendment.Kind, amendment.Question = meeting.Amendment, "Sửa Điều 1"
+	amendment.Kind = meeting.Amendment
+	amendment.Question = "Sửa Điều 1"
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "ngan", Name: "Ngân", Order: 2, Member: true, Chairman: true}})
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("ngan", meeting.RecordPresence{As: attendance.Present})

@@ -89,7 +89,8 @@ func (svc *Service) RefreshVoteStatus(ref agenda.VoteRef) {
 	if login == nil || svc.device.SessionView().ConnState != session.ConnLive {
 		return
 	}
-	status, now := login.fetchedStatusByVote[ref], svc.device.Now()
+	status := login.fetchedStatusByVote[ref]
+	now := svc.device.Now()
 	vote := voteIn(svc.device.SessionView(), ref)
 	if !status.fetching && status.recounts != vote.Recounts {
 		status = fetchedVoteStatus{recounts: vote.Recounts}
@@ -97,7 +98,9 @@ func (svc *Service) RefreshVoteStatus(ref agenda.VoteRef) {
 	if status.fetching || status.state == vote.State && now.Sub(status.fetchedAt) < statusPollInterval && now.After(status.fetchedAt) {
 		return
 	}
-	status.fetching, status.fetchedAt, status.state = true, now, vote.State
+	status.fetching = true
+	status.fetchedAt = now
+	status.state = vote.State
 	login.fetchedStatusByVote[ref] = status
 	svc.device.Go(func() { svc.fetchVoteStatus(login, ref) })
 }
@@ -124,7 +127,8 @@ func (svc *Service) fetchVoteStatus(login *userVotingState, ref agenda.VoteRef) 
 		status := login.fetchedStatusByVote[ref]
 		status.fetching = again
 		if err == nil {
-			status.view, status.loaded = view, true
+			status.view = view
+			status.loaded = true
 		}
 		login.fetchedStatusByVote[ref] = status
 		svc.mu.Unlock()
@@ -220,13 +224,17 @@ func (svc *Service) fetchedStatus(ref agenda.VoteRef) fetchedVoteStatus {
 }
 
 func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fetchedVoteStatus) VoteRow {
-	p, ref := v.Plan.Poll, c.VoteRef(item, v)
+	p := v.Plan.Poll
+	ref := c.VoteRef(item, v)
 	roll := c.voterRollOf(item, v)
 	out := VoteRow{VoteRef: ref, ItemNumber: c.State.ItemNumber(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, TemplateName: v.Plan.Template, Method: p.Method, Mode: p.Mode,
 		State: v.State, CloseCause: v.Cause, Threshold: c.InTerms(v.Plan.DescribeRequiredVotes(roll)), Choices: c.buildChoices(p.Options), TimeLimitSeconds: v.Plan.Seconds, VotedCount: v.Voted.Len(),
 		VoterCount: len(roll.Voters), Reason: v.Reason, BallotsReceived: status.view.BallotsReceived, UserManagesVote: c.userManagesVote(v), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
-	out.Order, out.DeadlineUncertain, out.Seats = v.Order, c.isDeadlineUncertain(v), v.Plan.DescribeSeats()
-	here, isKnown := status.view, status.loaded && out.UserManagesVote && !v.Plan.Manual // others are not told who is connected
+	out.Order = v.Order
+	out.DeadlineUncertain = c.isDeadlineUncertain(v)
+	out.Seats = v.Plan.DescribeSeats()
+	here := status.view
+	isKnown := status.loaded && out.UserManagesVote && !v.Plan.Manual // others are not told who is connected
 	absent := roll.Absent
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
 		if agenda.IsSittingInProgress(c.State.Phase) {
@@ -251,7 +259,8 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 	switch {
 	case v.WasAnnounced():
 		r := c.buildVoteResult(v, v.Result, v.Digest)
-		out.Result, out.ResultIsPublic = &r, true
+		out.Result = &r
+		out.ResultIsPublic = true
 	case v.State == meeting.Tallied && c.State.MayPreviewResult(c.Me, v) && status.view.Result != nil:
 		if v.Plan.InAdvance {
 			v.Choices = meeting.NewPersonMap(status.view.Choices)
@@ -276,7 +285,8 @@ func voteDeadline(v meeting.Voting) time.Time {
 // isDeadlineUncertain reports whether the deadline for written opinions, or its next extension, falls in a year whose
 // holidays are not known yet.
 func (c meetingContext) isDeadlineUncertain(v meeting.Voting) bool {
-	off, end := c.View.Roster.DaysOff, voteDeadline(v)
+	off := c.View.Roster.DaysOff
+	end := voteDeadline(v)
 	if !v.Plan.InAdvance || end.IsZero() || v.State == meeting.Announced || v.State.IsVoid() {
 		return false
 	}
@@ -294,9 +304,11 @@ func (c meetingContext) fillAllowedActions(item meeting.ItemID, v meeting.Voting
 	out.CanExtend = out.CanClose && !v.Deadline.IsZero()
 	out.CanCancel = c.WouldCommandChangeState(meeting.CancelVote{Item: item, Vote: id, Reason: "-"})
 	out.CanRepeat = c.WouldCommandChangeState(meeting.RepeatVote{Item: item, Vote: id, NewID: id + "-again"})
-	out.CanEnterTally, out.CanCorrectTally = c.canEnterTally(item, v), c.canCorrectTally(item, v)
+	out.CanEnterTally = c.canEnterTally(item, v)
+	out.CanCorrectTally = c.canCorrectTally(item, v)
 	out.CanRecordAttendance = !v.Plan.InAdvance && c.State.Phase == meeting.Open && c.State.People[c.Me].HasRole(meeting.Secretary)
-	if out.CanVoteOnBehalf = c.canVoteForOthers(v); out.CanVoteOnBehalf {
+	out.CanVoteOnBehalf = c.canVoteForOthers(v)
+	if out.CanVoteOnBehalf {
 		out.EnteredBallots = enteredBallots(v, *out)
 	}
 	out.CanAnnounce = c.WouldCommandChangeState(meeting.AnnounceVote{Item: item, Vote: id, Recounts: v.Recounts})
@@ -331,7 +343,8 @@ func (svc *Service) RepeatVote(ref agenda.VoteRef, nonSecret bool) (repeat agend
 	if !ok {
 		return ref, device.NewError(protocol.CodeNotFound)
 	}
-	mode, before := v.Plan.Poll.Mode, 0
+	mode := v.Plan.Poll.Mode
+	before := 0
 	if nonSecret && mode == poll.Secret {
 		mode = poll.NamesShownLive
 	}

@@ -30,7 +30,8 @@ func TestDeadlineUncertainUntilDaysOffAreEntered(t *testing.T) {
 	} {
 		var mc meetingContext
 		mc.View.Roster.DaysOff = c.off
-		if got := mc.isDeadlineUncertain(meeting.Voting{Plan: meeting.VotePlan{InAdvance: true}, State: c.state, Deadline: c.end}); got != c.want {
+		got := mc.isDeadlineUncertain(meeting.Voting{Plan: meeting.VotePlan{InAdvance: true}, State: c.state, Deadline: c.end})
+		if got != c.want {
 			t.Errorf("%s %s: told %t", c.end, c.state, got)
 		}
 	}

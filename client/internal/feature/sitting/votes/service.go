@@ -80,7 +80,8 @@ const CodeBallotLate = "ballot_late"
 
 // noticeIfLate tells the user if a ballot was refused because its vote had ended. The ballot's page may be closed by then.
 func (svc *Service) noticeIfLate(meetingID, code string) (isLate bool) {
-	if isLate = code == string(meeting.BadState); isLate {
+	isLate = code == string(meeting.BadState)
+	if isLate {
 		svc.device.PostNotice(device.UserNotice{ErrorCode: CodeBallotLate, Meeting: meetingID})
 	}
 	return isLate

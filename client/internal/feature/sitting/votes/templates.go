@@ -112,7 +112,8 @@ func (svc *Service) VoteForm(ref agenda.VoteRef) (f VoteForm, ok bool) {
 	}
 	p := v.Plan.Poll
 	about := svc.agenda.PositionInVersionAt(ref.Meeting, agenda.Position{Item: ref.Item, Place: v.Plan.About}, time.Time{})
-	if d, _ := mc.State.Contents[ref.Item].Document(about.Place.Document); about.Place.Version > 0 && about.Place.Version < d.LatestVersion().Number {
+	d, _ := mc.State.Contents[ref.Item].Document(about.Place.Document)
+	if about.Place.Version > 0 && about.Place.Version < d.LatestVersion().Number {
 		about.Place.Page = 0 // the page has no match in the latest version
 	}
 	f = VoteForm{Question: v.Plan.Question, Template: Template(v.Plan.Template), Mode: p.Mode, Seats: p.MaxChoices, TimeLimitSeconds: v.Plan.Seconds, Deadline: v.Plan.Until,
@@ -123,7 +124,8 @@ func (svc *Service) VoteForm(ref agenda.VoteRef) (f VoteForm, ok bool) {
 		}
 	}
 	if p.Rule.Version > 0 {
-		f.Rule, f.SavedRule = roster.RuleID(p.Rule.Set), p.Rule
+		f.Rule = roster.RuleID(p.Rule.Set)
+		f.SavedRule = p.Rule
 	}
 	choices := settingsOf(v.Plan)
 	f.Settings = &choices
@@ -136,7 +138,9 @@ func (f VoteForm) buildPlan() (meeting.VotePlan, bool) {
 	if !ok || !slices.Contains(Templates(), f.Template) {
 		return p, false
 	}
-	p.Question, p.Kind, p.Seconds = f.Question, cmp.Or(f.Kind, p.Kind), f.TimeLimitSeconds
+	p.Question = f.Question
+	p.Kind = cmp.Or(f.Kind, p.Kind)
+	p.Seconds = f.TimeLimitSeconds
 	if f.Document != "" {
 		p.About = meeting.PageRef{Document: f.Document, Page: f.Page}
 	}
@@ -144,14 +148,17 @@ func (f VoteForm) buildPlan() (meeting.VotePlan, bool) {
 		p.Poll.Options = f.options()
 	}
 	if f.Template.IsElection() {
-		p.Poll.MaxChoices, p.Poll.Rule.Seats = max(1, f.Seats), max(1, f.Seats)
+		p.Poll.MaxChoices = max(1, f.Seats)
+		p.Poll.Rule.Seats = max(1, f.Seats)
 	}
 	if f.Template.IsWrittenOpinion() {
 		// A vote that collects written opinions ends at its deadline. It has no time limit in seconds, and it does not
 		// matter which voters are connected.
-		p.Seconds, p.Until = 0, f.Deadline
+		p.Seconds = 0
+		p.Until = f.Deadline
 	} else {
-		p.Poll.Mode, p.Manual = f.Mode, f.IsManual
+		p.Poll.Mode = f.Mode
+		p.Manual = f.IsManual
 	}
 	if p.Manual {
 		p.Seconds = 0
@@ -205,7 +212,8 @@ func withRule(p meeting.VotePlan, id roster.RuleID, rules map[roster.RuleID]rost
 	rule, known := rules[id]
 	own := poll.RuleFromRoster(rule)
 	if !known {
-		if own = savedRule; savedRule.Version == 0 || savedRule.Set != string(id) {
+		own = savedRule
+		if savedRule.Version == 0 || savedRule.Set != string(id) {
 			return p, false
 		}
 	}

@@ -17,7 +17,8 @@ import (
 // ActiveBallots lists the votes in which the user may vote now, or needs to know why not. It also lists the votes for
 // which this device still has a pending ballot, and the manual counts whose announcement the user awaits.
 func (svc *Service) ActiveBallots() []BallotView {
-	v, known := svc.device.SessionView(), svc.ballotRecords()
+	v := svc.device.SessionView()
+	known := svc.ballotRecords()
 	var out []BallotView
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		mc := newMeetingContext(v, id, svc.device.Now())
@@ -101,13 +102,18 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 		VoteRef: c.VoteRef(item, v), Status: agenda.SyncStatusOf(c.View), MeetingTitle: c.State.Title, Item: c.BuildItemRow(item), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
 		Choices: c.buildChoices(p.Options), Grades: c.buildChoices(p.Grades), MaxSelectedOptions: p.MaxChoices, AllowsRemarks: p.AllowRemarks, Threshold: c.InTerms(v.Plan.DescribeRequiredVotes(c.voterRollOf(item, v))), State: v.State,
 		VotedCount: c.Voted(item, v).Len(), VoterCount: len(v.Roll.Voters), ReminderCount: v.Reminded, CancelReason: v.Reason, BallotListCheck: rec.PublishedListCheck, IsWrittenOpinion: v.Plan.InAdvance, Deadline: v.Deadline}
-	out.EarlierRounds, out.IsManual = v.EarlierRounds, v.IsManual()
+	out.EarlierRounds = v.EarlierRounds
+	out.IsManual = v.IsManual()
 	out.HasLaterVote = c.hasLaterVote(item, v)
 	out.ItemHasDocuments = len(out.Item.Documents) > 0
-	out.Item.UsedTime, out.Item.ExceedsPlannedTime, out.Item.Documents, out.Item.Votes = 0, false, nil, nil
+	out.Item.UsedTime = 0
+	out.Item.ExceedsPlannedTime = false
+	out.Item.Documents = nil
+	out.Item.Votes = nil
 	out.HasDeadline, out.ClosesAt = c.closingTime(v)
 	if d, ok := c.State.Contents[item].Document(v.Plan.About.Document); ok {
-		out.SubjectPage, out.SubjectTitle = agenda.Position{Item: item, Place: v.Plan.About}, d.Title
+		out.SubjectPage = agenda.Position{Item: item, Place: v.Plan.About}
+		out.SubjectTitle = d.Title
 	}
 	c.fillBallotState(item, v, rec, &out)
 	open := v.State == meeting.AcceptingBallots && (!out.HasDeadline || c.Now.Before(v.Deadline) || v.Plan.WaitForOffline)
@@ -164,7 +170,9 @@ func wasRefusedWithoutSeat(r ballotRecord) bool {
 func (c meetingContext) fillUserChoice(item meeting.ItemID, v meeting.Voting, rec ballotRecord, out *BallotView) {
 	if rec.IsSecret || rec.Stage != "" {
 		mine := rec.Ballot
-		out.OwnBallot, out.CountedAt, out.ErrorCode = &mine, rec.At, rec.ErrorCode
+		out.OwnBallot = &mine
+		out.CountedAt = rec.At
+		out.ErrorCode = rec.ErrorCode
 		if rec.Stage == ballotStageDone {
 			out.OwnBallot = nil // the choice has been erased
 		}
@@ -219,13 +227,18 @@ func (c meetingContext) buildVoteResult(v meeting.Voting, r poll.Result, digest 
 		out.Headline = poll.Phrase{Key: key}
 	}
 	if v.State == meeting.Annulled {
-		out.Verdict, out.Headline = poll.Undecided, poll.Phrase{Key: "vote.state.annulled"}
+		out.Verdict = poll.Undecided
+		out.Headline = poll.Phrase{Key: "vote.state.annulled"}
 	}
 	for i, o := range c.buildChoices(p.Options) {
 		line := OptionResult{Choice: o}
 		if i < len(r.Options) {
 			got := r.Options[i]
-			line.VoteCount, line.CountByGrade, line.Won, line.Tied, line.ConsequenceTranslationKey = got.Count, got.Grades, got.Won && v.State != meeting.Annulled, got.Tied, got.Mark
+			line.VoteCount = got.Count
+			line.CountByGrade = got.Grades
+			line.Won = got.Won && v.State != meeting.Annulled
+			line.Tied = got.Tied
+			line.ConsequenceTranslationKey = got.Mark
 		}
 		out.OptionResults = append(out.OptionResults, line)
 	}
@@ -255,7 +268,10 @@ var namedBallots = memo.New("named ballots", func(in ballotsInput) []VoterWithCh
 
 // voterRows builds the rows for the given people, sorted by precedence.
 func (c meetingContext) voterRows(v meeting.Voting, sorted []meeting.PersonID, status protocol.VoteView, connectionsKnown bool, absent []meeting.PersonID) []VoterRow {
-	out, isConnected, isLoading, isAbsent := make([]VoterRow, 0, len(sorted)), setOf(status.Connected), setOf(status.Loading), setOf(absent)
+	out := make([]VoterRow, 0, len(sorted))
+	isConnected := setOf(status.Connected)
+	isLoading := setOf(status.Loading)
+	isAbsent := setOf(absent)
 	for _, id := range sorted {
 		out = append(out, VoterRow{ID: id, Name: c.PersonName(id), Position: c.jobTitleOf(id), Connected: isConnected[id], ConnectionKnown: connectionsKnown,
 			IsLoading: isLoading[id], Absent: isAbsent[id], Voted: v.Voted.Has(id)})

@@ -59,12 +59,16 @@ func (p *paragraph) wrap(width float32) []textRun {
 	if width == p.width && lineHeight == p.lineHeight {
 		return p.wrappedRuns
 	}
-	p.wrappedRuns, p.width, p.lineHeight = nil, width, lineHeight
+	p.wrappedRuns = nil
+	p.width = width
+	p.lineHeight = lineHeight
 	var x, y float32
 	place := func(parts []textRun, space string) {
 		gap := widget.StyleBody.Measure(space).Width
 		if x > 0 && x+gap+totalWidth(parts) > width {
-			x, y, gap = 0, y+lineHeight, 0
+			x = 0
+			y = y + lineHeight
+			gap = 0
 		}
 		for _, part := range parts {
 			if last := len(p.wrappedRuns) - 1; x > 0 && p.wrappedRuns[last].style == part.style {
@@ -77,7 +81,9 @@ func (p *paragraph) wrap(width float32) []textRun {
 				}
 				p.wrappedRuns = append(p.wrappedRuns, textRun{part.text, part.style, x + gap, y})
 			}
-			x, gap, space = x+gap+part.width(), 0, ""
+			x = x + gap + part.width()
+			gap = 0
+			space = ""
 		}
 	}
 	for _, word := range p.textRunsPerWord {

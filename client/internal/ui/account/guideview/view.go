@@ -88,7 +88,8 @@ func (v *View) buildText(spans []guide.Span) fyne.CanvasObject {
 	if buttons == nil {
 		return newParagraph(spans)
 	}
-	if spans = trimTrailingLinks(spans); len(spans) == 0 {
+	spans = trimTrailingLinks(spans)
+	if len(spans) == 0 {
 		return widget.NewWrappingRow(8, buttons...)
 	}
 	return widget.Column(8, newParagraph(spans), widget.NewWrappingRow(8, buttons...))
@@ -131,7 +132,9 @@ func (v *View) scrollBy(dy float32) {
 
 // HandleKey scrolls for the up, down, page, Home and End keys.
 func (v *View) HandleKey(e *fyne.KeyEvent) {
-	line, page, all := theme.Scaled(48), 0.9*v.Size().Height, v.scroll.Content.Size().Height
+	line := theme.Scaled(48)
+	page := 0.9 * v.Size().Height
+	all := v.scroll.Content.Size().Height
 	v.scrollBy(map[fyne.KeyName]float32{fyne.KeyUp: -line, fyne.KeyDown: line, fyne.KeyPageUp: -page, fyne.KeyPageDown: page, fyne.KeyHome: -all, fyne.KeyEnd: all}[e.Name])
 }
 

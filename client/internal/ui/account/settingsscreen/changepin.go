@@ -93,7 +93,8 @@ func (v *changePINPage) submit() {
 	case v.confirmField.Text() != v.newPINField.Text():
 		v.confirmField.SetError(i18n.T("signin.pins_differ"))
 	default:
-		v.busy, v.err = true, nil
+		v.busy = true
+		v.err = nil
 		v.Accounts.SetPIN(v.currentUser.ID, v.oldPINField.Text(), v.newPINField.Text(), func(err error) {
 			mainthread.DoAfterTap(func() { v.showPINChangeResult(err) })
 		})
@@ -106,7 +107,8 @@ func (v *changePINPage) showPINChangeResult(err error) {
 	if v.Shell.IsClosed() {
 		return
 	}
-	v.busy, v.err = false, err
+	v.busy = false
+	v.err = err
 	if v.Shell.TopView() != shell.View(v) {
 		return // the user has left the screen
 	}

@@ -28,7 +28,8 @@ type erasePage struct {
 
 func (a *Area) openErasePage() {
 	v := &erasePage{Area: a, scroll: pane.NewScroll(), search: input.NewSearchField("erase.find")}
-	v.search.OnSubmitted, v.search.OnCancelled = func(string) { v.findFiles() }, a.Shell.Pop
+	v.search.OnSubmitted = func(string) { v.findFiles() }
+	v.search.OnCancelled = a.Shell.Pop
 	v.findFiles()
 	v.erasures.Load(a.Shell.Host, protocol.ListErasures.At(), nil)
 	a.Shell.Push(v)
@@ -72,7 +73,8 @@ func (v *erasePage) Draw() fyne.CanvasObject {
 
 // actionOf returns what a tap on an erasure does, or nil.
 func (v *erasePage) actionOf(e protocol.Erasure) func() {
-	question, request := display.ConfirmNewUpload(e.Name), protocol.AllowErasedUpload.At(e.Hash)
+	question := display.ConfirmNewUpload(e.Name)
+	request := protocol.AllowErasedUpload.At(e.Hash)
 	if e.State == protocol.ErasureWaiting {
 		question = widget.Confirmation{Title: e.Name, HelpText: i18n.T("erase.waiting_help"), YesLabel: i18n.T("erase.withdraw"), NoLabel: i18n.T("common.close")}
 		request = protocol.WithdrawErasure.At(e.Hash)
@@ -86,7 +88,8 @@ func (v *erasePage) askForReason(f protocol.ErasableFile) {
 	reason := input.NewTextField(i18n.T("erase.reason"), i18n.T("erase.reason_hint"))
 	label, help := "erase.continue", "erase.ask_help"
 	if v.files.Value.SecondPerson {
-		label, help = "erase.send_request", "erase.waiting_help"
+		label = "erase.send_request"
+		help = "erase.waiting_help"
 	}
 	v.Shell.ShowForm(shell.FormDialog{Title: f.Name, SubmitLabel: i18n.T(label),
 		Objects: []fyne.CanvasObject{widget.NewText(i18n.T(help), widget.StyleBody), reason}, Submit: func() bool {

@@ -10,7 +10,8 @@ import (
 )
 
 func fakeWithOwnFiles() *screentest.Fake {
-	f, at := screentest.SignedInFake(), screentest.SampleMeetingTime
+	f := screentest.SignedInFake()
+	at := screentest.SampleMeetingTime
 	f.ErasableFiles.Files = []protocol.ErasableFile{{Hash: "new", Name: "Bảng lương tháng 11.xlsx", At: at, Places: 1}}
 	f.Erasures.Erasures = []protocol.Erasure{
 		{Hash: "waits", Name: "Ảnh chụp.jpg", State: protocol.ErasureWaiting, RequestedBy: string(f.MeetingsView.Me.ID), RequestedAt: at},

@@ -33,7 +33,8 @@ func TestHelp(t *testing.T) {
 		t.Error("the help opened twice")
 	}
 	f.MeetingsView.Me.IsAdmin = false
-	f.MeetingsView.Running, f.MeetingsView.Upcoming = nil, nil
+	f.MeetingsView.Running = nil
+	f.MeetingsView.Upcoming = nil
 	if got := (&helpPage{Area: screensUnderTest(s)}).roles(); len(got) != 2 {
 		t.Errorf("a delegate's roles: %v", got)
 	}

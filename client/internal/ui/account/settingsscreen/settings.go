@@ -34,10 +34,12 @@ type settingsModel struct {
 }
 
 func (v *settingsPage) Model() any {
-	v.currentUser, v.roomName = device.PersonRow{}, ""
+	v.currentUser = device.PersonRow{}
+	v.roomName = ""
 	switch v.Shell.Stage() {
 	case device.StageSignedIn:
-		v.currentUser, v.roomName = v.Agenda.Meetings().Me, v.Shell.RoomName()
+		v.currentUser = v.Agenda.Meetings().Me
+		v.roomName = v.Shell.RoomName()
 	case device.StageSignIn:
 		v.roomName = v.Device.SignIn().RoomName
 	}
@@ -85,10 +87,13 @@ func (v *settingsPage) buildOnOffChoice(offKey, onKey string, value bool, set fu
 }
 
 func (v *settingsPage) languageChoice() fyne.CanvasObject {
-	here, other := i18n.T("language.name"), i18n.T("language.switch")
-	names, at := []string{here, other}, 0
+	here := i18n.T("language.name")
+	other := i18n.T("language.switch")
+	names := []string{here, other}
+	at := 0
 	if i18n.CurrentLanguage() == i18n.English {
-		names, at = []string{other, here}, 1
+		names = []string{other, here}
+		at = 1
 	}
 	return input.NewChoice(names, at, func(i int) {
 		p := v.Shell.Preferences()
@@ -101,7 +106,8 @@ func (v *settingsPage) languageChoice() fyne.CanvasObject {
 var textScales = []float32{1, 1.25, 1.5, 1.75, 2}
 
 func (v *settingsPage) buildTextScaleChoice() fyne.CanvasObject {
-	names, at := make([]string, len(textScales)), 0
+	names := make([]string, len(textScales))
+	at := 0
 	for i, s := range textScales {
 		names[i] = fmt.Sprintf("%d%%", int(s*100))
 		if v.Shell.Preferences().Scale >= s {
@@ -151,8 +157,10 @@ func (a *Area) confirmSignOut() {
 	q := widget.Confirmation{Title: i18n.T("signin.sign_out_ask"), HelpText: i18n.T("signin.sign_out_help"),
 		YesLabel: i18n.T("signin.sign_out"), NoLabel: i18n.T("common.cancel"), Destructive: true}
 	if lines := a.unsentDataWarnings(); len(lines) > 0 {
-		q.Title, q.HelpText = i18n.T("signin.unsent_ask"), strings.Join(lines, "\n")
-		q.YesLabel, q.NoLabel = i18n.T("signin.unsent_out"), i18n.T("signin.unsent_stay")
+		q.Title = i18n.T("signin.unsent_ask")
+		q.HelpText = strings.Join(lines, "\n")
+		q.YesLabel = i18n.T("signin.unsent_out")
+		q.NoLabel = i18n.T("signin.unsent_stay")
 	}
 	a.Shell.Confirm(q, func() {
 		a.Device.SignOut()

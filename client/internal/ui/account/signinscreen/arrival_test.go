@@ -24,7 +24,9 @@ func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
 		t.Errorf("wrong person preselected: %+v", s.TopView())
 	}
 	exists := screentest.FakeWithAttendance(false)
-	f.CurrentSignInStage, f.MeetingsView, f.MeetingView = device.StageSignedIn, exists.MeetingsView, exists.MeetingView
+	f.CurrentSignInStage = device.StageSignedIn
+	f.MeetingsView = exists.MeetingsView
+	f.MeetingView = exists.MeetingView
 	f.MeetingsView.AutoOpenID = "m"
 	s.Update()
 	if at, ok := s.TopView().(*agendascreen.Page); !ok || at.MeetingID != "n" {
@@ -49,7 +51,9 @@ func TestStaleQRCodeIsIgnored(t *testing.T) {
 	if in, ok := s.TopView().(*signInPage); !ok || in.selectedPersonID != "" {
 		t.Errorf("wrong person preselected: %+v", s.TopView())
 	}
-	f.CurrentSignInStage, f.MeetingsView, f.MeetingView = device.StageSignedIn, agenda.MeetingsView{AutoOpenID: "m"}, screentest.FakeWithAttendance(false).MeetingView
+	f.CurrentSignInStage = device.StageSignedIn
+	f.MeetingsView = agenda.MeetingsView{AutoOpenID: "m"}
+	f.MeetingView = screentest.FakeWithAttendance(false).MeetingView
 	s.Update()
 	if at, ok := s.TopView().(*agendascreen.Page); !ok || at.MeetingID != "m" {
 		t.Errorf("top view = %+v", s.TopView())

@@ -137,7 +137,8 @@ func (j *joinPage) roomCard(r device.RoomRow, hasDuplicateName bool) fyne.Canvas
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.silent"), widget.ChipOffline)}
 	}
 	return widget.NewCard(data, func() {
-		j.lastChosenRoomIDOrAddress, j.serverKeyWarningDismissed = r.Key, false
+		j.lastChosenRoomIDOrAddress = r.Key
+		j.serverKeyWarningDismissed = false
 		j.Device.ChooseRoom(r.Key)
 		j.Shell.Update()
 	})

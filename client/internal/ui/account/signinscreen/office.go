@@ -32,7 +32,9 @@ func (v *signInPage) withOfficeAccount(p device.PersonRow, pad fyne.CanvasObject
 	}
 	at := 0
 	if v.office.chosen {
-		at, pad, v.pinPad = 1, v.drawOfficeAccountForm(kind), nil // typed keys must not go to the hidden pad
+		pad = v.drawOfficeAccountForm(kind)
+		at = 1
+		v.pinPad = nil // typed keys must not go to the hidden pad
 	}
 	choice := input.NewChoice([]string{i18n.T("identity.use_pin"), i18n.T("identity.title")}, at, func(i int) {
 		v.office = officeAccountForm{chosen: i == 1}
@@ -46,16 +48,22 @@ func (v *signInPage) withOfficeAccount(p device.PersonRow, pad fyne.CanvasObject
 
 func (v *signInPage) drawOfficeAccountForm(kind string) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
-	newField, labelKey, wrongKey := input.NewPasswordField, "identity.password", "identity.wrong_password"
+	newField := input.NewPasswordField
+	labelKey := "identity.password"
+	wrongKey := "identity.wrong_password"
 	if kind == protocol.IdentityOIDC {
-		newField, labelKey, wrongKey = input.NewTextField, "identity.code", "identity.wrong_code"
+		newField = input.NewTextField
+		labelKey = "identity.code"
+		wrongKey = "identity.wrong_code"
 		objects = providerPageControls(v.signInView.Identity.URL)
 	}
 	if v.office.field == nil || v.office.language != i18n.CurrentLanguage() {
-		v.office.field, v.office.language = newField(i18n.T(labelKey), ""), i18n.CurrentLanguage()
+		v.office.field = newField(i18n.T(labelKey), "")
+		v.office.language = i18n.CurrentLanguage()
 		v.office.field.OnSubmitted = func(string) { v.submitOfficeAccount() }
 	}
-	label, wait := i18n.T("signin.enter"), v.lockoutTimeText()
+	label := i18n.T("signin.enter")
+	wait := v.lockoutTimeText()
 	switch {
 	case v.signInView.Busy:
 		label = i18n.T("signin.checking")

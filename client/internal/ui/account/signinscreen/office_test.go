@@ -12,7 +12,8 @@ import (
 func fakeWithProvider(kind string) func() *screentest.Fake {
 	return func() *screentest.Fake {
 		f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-		f.SignInView.LastSignedInPerson, f.SignInView.Identity.Kind = "hoa", kind
+		f.SignInView.LastSignedInPerson = "hoa"
+		f.SignInView.Identity.Kind = kind
 		return f
 	}
 }
@@ -31,18 +32,21 @@ func TestOfficePasswordIsSentAsTyped(t *testing.T) { // [G20]
 	s.Tap(i18n.T("signin.enter"))
 	s.ExpectCommands("office sign-in hoa  Ma\u0302t-1 true")
 	f.SignInView.ErrorCode = protocol.CodeWrongPIN
-	if s.Update(); !s.ShowsText(i18n.T("identity.wrong_password")) || field.Text() != "" {
+	s.Update()
+	if !s.ShowsText(i18n.T("identity.wrong_password")) || field.Text() != "" {
 		t.Error("a wrong password is not explained, or stays in the field")
 	}
 	f.SignInView.ErrorCode = protocol.CodeProviderUnavailable
-	if s.Update(); !s.ShowsText(i18n.Refusal(protocol.CodeProviderUnavailable)) {
+	s.Update()
+	if !s.ShowsText(i18n.Refusal(protocol.CodeProviderUnavailable)) {
 		t.Error("an outage is not explained")
 	}
 }
 
 func TestOfficeAccountNeedsAKnownProvider(t *testing.T) { // [G20]
 	for _, kind := range []string{"", "saml"} {
-		if s := screentest.New(t, fakeWithProvider(kind)(), screentest.VietnameseOptions(1), screentest.TabletSize); s.ShowsText(i18n.T("identity.title")) {
+		s := screentest.New(t, fakeWithProvider(kind)(), screentest.VietnameseOptions(1), screentest.TabletSize)
+		if s.ShowsText(i18n.T("identity.title")) {
 			t.Errorf("the office account is offered for the provider %q", kind)
 		}
 	}

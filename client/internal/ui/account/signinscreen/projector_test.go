@@ -8,8 +8,10 @@ import (
 )
 
 func TestProjectorModeListsOnlyProjectorAccounts(t *testing.T) {
-	f, o := screentest.SignedInFake(), screentest.VietnameseOptions(1)
-	f.CurrentSignInStage, o.ShowProjectorView = device.StageSignIn, true
+	f := screentest.SignedInFake()
+	o := screentest.VietnameseOptions(1)
+	f.CurrentSignInStage = device.StageSignIn
+	o.ShowProjectorView = true
 	f.SignInView = device.SignInView{People: []device.PersonRow{{ID: "an", Name: "Trần Thị An"}, {ID: "wall", Name: "Màn hình số 1", IsProjector: true}}}
 	s := screentest.New(t, f, o, screentest.TabletSize)
 	if s.ShowsText("Trần Thị An") || !s.ShowsText("Màn hình số 1") {

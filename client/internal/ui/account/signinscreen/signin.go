@@ -70,10 +70,12 @@ func (v *signInPage) Model() any {
 		}
 	}
 	if o := &v.Shell.Options; o.TappedPerson != "" && len(v.signInView.People) > 0 {
-		v.selectedPersonID, o.TappedPerson = o.TappedPerson, ""
+		v.selectedPersonID = o.TappedPerson
+		o.TappedPerson = ""
 	}
 	if v.signInView.NamesHidden && !v.isLastUserPreselected { // a seat card names its person by ID, which the server accepts as a name
-		v.isLastUserPreselected, v.typedName = true, string(v.Shell.Options.QRCodeTarget.Person)
+		v.isLastUserPreselected = true
+		v.typedName = string(v.Shell.Options.QRCodeTarget.Person)
 	}
 	if _, ok := v.selectedPerson(); !ok && len(v.signInView.People) > 0 {
 		v.selectedPersonID = ""
@@ -88,7 +90,8 @@ func (v *signInPage) lockoutTimeText() string {
 		return ""
 	}
 	clock.UpdateAfter(min(d, time.Second))
-	if d = max(d.Round(time.Second), time.Second); d < time.Minute {
+	d = max(d.Round(time.Second), time.Second)
+	if d < time.Minute {
 		return i18n.N("signin.seconds", int(d/time.Second))
 	}
 	return i18n.FormatDuration(d)
@@ -142,7 +145,11 @@ func (v *signInPage) Back() bool {
 
 // selectPerson selects a person and shows the PIN pad, after the question about the device if that is unanswered.
 func (v *signInPage) selectPerson(person meeting.PersonID) {
-	v.selectedPersonID, v.pinPad, v.typedName, v.usesPassword, v.form = person, nil, "", false, entryForm{}
+	v.selectedPersonID = person
+	v.pinPad = nil
+	v.typedName = ""
+	v.usesPassword = false
+	v.form = entryForm{}
 	v.office = officeAccountForm{}
 	v.Shell.Window.Canvas().Unfocus()
 	v.Shell.Redraw()
@@ -364,9 +371,11 @@ func (v *signInPage) drawUsageQuestion() fyne.CanvasObject {
 
 // drawSharedDeviceChoice shows whether the device is personal or shared, and lets the user change the answer.
 func (v *signInPage) drawSharedDeviceChoice() fyne.CanvasObject {
-	at, help := 0, "signin.own_help"
+	at := 0
+	help := "signin.own_help"
 	if v.deviceUsage() == device.UsageShared {
-		at, help = 1, "signin.shared_help"
+		at = 1
+		help = "signin.shared_help"
 	}
 	choice := input.NewChoice([]string{i18n.T("signin.own"), i18n.T("signin.shared")}, at, func(i int) {
 		v.usage = []device.Usage{device.UsagePersonal, device.UsageShared}[i]

@@ -21,7 +21,8 @@ func TestProjectorAccountStaysSignedIn(t *testing.T) {
 		who    meeting.PersonID
 		shared bool
 	}{{"hoa", true}, {"big", false}, {"hoa", true}} {
-		if in.selectPerson(p.who); (in.deviceUsage() == device.UsageShared) != p.shared {
+		in.selectPerson(p.who)
+		if (in.deviceUsage() == device.UsageShared) != p.shared {
 			t.Errorf("%s: usage %q", p.who, in.deviceUsage())
 		}
 	}
@@ -29,7 +30,9 @@ func TestProjectorAccountStaysSignedIn(t *testing.T) {
 
 func TestLockoutMessageClearsAfterWait(t *testing.T) {
 	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	f.SignInView.LastSignedInPerson, f.SignInView.ErrorCode, f.SignInView.RetryAllowedAt = "hoa", "too_many_attempts", time.Now().Add(40*time.Second)
+	f.SignInView.LastSignedInPerson = "hoa"
+	f.SignInView.ErrorCode = "too_many_attempts"
+	f.SignInView.RetryAllowedAt = time.Now().Add(40 * time.Second)
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if !s.ShowsText("Nhập sai mã PIN nhiều lần. Chờ ") || s.ShowsText(i18n.Refusal("too_many_attempts")) {
 		t.Error("the lockout is not explained")
@@ -43,7 +46,8 @@ func TestLockoutMessageClearsAfterWait(t *testing.T) {
 
 func TestFirstSignInVerifiesFingerprint(t *testing.T) {
 	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	f.SignInView.IsFirstVisit, f.SignInView.KeyCode = true, "KH7Q-2M4T-XW9P"
+	f.SignInView.IsFirstVisit = true
+	f.SignInView.KeyCode = "KH7Q-2M4T-XW9P"
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if !s.ShowsText("KH7Q-2M4T-XW9P") || s.ShowsText(i18n.T("signin.choose_name")) {
 		t.Fatal("names are shown before the fingerprint is verified")

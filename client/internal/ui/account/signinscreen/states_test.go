@@ -33,13 +33,15 @@ func screenCases() []screentest.Case {
 	}
 	code := func() *screentest.Fake {
 		f := names()
-		f.SignInView.IsFirstVisit, f.SignInView.KeyCode = true, "KH7Q-2M4T-XW9P"
+		f.SignInView.IsFirstVisit = true
+		f.SignInView.KeyCode = "KH7Q-2M4T-XW9P"
 		return f
 	}
 	step := func(kind, detail, errorCode string) func() *screentest.Fake {
 		return func() *screentest.Fake {
 			f := names()
-			f.SignInView.Step, f.SignInView.ErrorCode = device.SignInStep{Kind: kind, Detail: detail}, errorCode
+			f.SignInView.Step = device.SignInStep{Kind: kind, Detail: detail}
+			f.SignInView.ErrorCode = errorCode
 			return f
 		}
 	}
@@ -66,17 +68,20 @@ func screenCases() []screentest.Case {
 		{"office-code-en-phone", fakeWithProvider(protocol.IdentityOIDC), screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, chooseOfficeAccount},
 		{"office-required-vi-phone", func() *screentest.Fake {
 			f := fakeWithProvider(protocol.IdentityLDAP)()
-			f.SignInView.ErrorCode, f.SignInView.LastSignedInPerson = protocol.CodeOfficeAccountRequired, "hoa"
+			f.SignInView.ErrorCode = protocol.CodeOfficeAccountRequired
+			f.SignInView.LastSignedInPerson = "hoa"
 			return f
 		}, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
 		{"pin-blocked-vi-phone", func() *screentest.Fake {
 			f := names()
-			f.SignInView.ErrorCode, f.SignInView.LastSignedInPerson = "blocked", "hoa"
+			f.SignInView.ErrorCode = "blocked"
+			f.SignInView.LastSignedInPerson = "hoa"
 			return f
 		}, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
 		{"pin-wrong-vi-phone", func() *screentest.Fake {
 			f := names()
-			f.SignInView.ErrorCode, f.SignInView.LastSignedInPerson = "wrong_pin", "hoa"
+			f.SignInView.ErrorCode = "wrong_pin"
+			f.SignInView.LastSignedInPerson = "hoa"
 			return f
 		}, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
 		{"join-other-key-vi", func() *screentest.Fake {

@@ -39,7 +39,8 @@ func (f *entryForm) build(newField func(label, hint string) *input.TextField, la
 	}
 	fields := f.fields
 	submit := func() {
-		value, last := fields[0].Text(), fields[len(fields)-1]
+		value := fields[0].Text()
+		last := fields[len(fields)-1]
 		switch {
 		case busy:
 		case strings.TrimSpace(value) == "":
@@ -111,7 +112,8 @@ func (v *signInPage) drawNameField() fyne.CanvasObject {
 }
 
 func (v *signInPage) drawPasswordEntry(p device.PersonRow) fyne.CanvasObject {
-	v.pinPad, v.searchField = nil, nil
+	v.pinPad = nil
+	v.searchField = nil
 	return pane.FillScrollWithColumn(v.scroll, formWidth, slices.Concat(
 		[]fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading.Centered())}, refusalBanner(v.signInView.ErrorCode, true),
 		v.form.build(input.NewPasswordField, []string{i18n.T("signin.password")}, v.signInView.Busy, v.submitSecret),
@@ -126,8 +128,11 @@ func (v *signInPage) cancelStep() {
 
 // drawStep shows what the security profile requires after a correct PIN.
 func (v *signInPage) drawStep() fyne.CanvasObject {
-	v.pinPad, v.searchField = nil, nil
-	step, busy, back := v.signInView.Step, v.signInView.Busy, v.cancelStep
+	v.pinPad = nil
+	v.searchField = nil
+	step := v.signInView.Step
+	busy := v.signInView.Busy
+	back := v.cancelStep
 	proceed := func(value string) {
 		v.Device.ContinueSignIn(value)
 		v.Shell.Update()
@@ -136,24 +141,31 @@ func (v *signInPage) drawStep() fyne.CanvasObject {
 	var body []fyne.CanvasObject
 	switch step.Kind {
 	case protocol.CodeDevicePending:
-		title, help = i18n.T("signin.device_code"), i18n.Refusal(step.Kind)
+		title = i18n.T("signin.device_code")
+		help = i18n.Refusal(step.Kind)
 		body = append(body, widget.NewPanel(widget.NewText(step.Detail, widget.StyleTitle.Centered())), mainButton(i18n.T("common.retry"), busy, func() { proceed("") }))
 	case protocol.CodeNewPINRequired:
-		title, help = i18n.T("signin.change_pin"), i18n.Refusal(step.Kind)
+		title = i18n.T("signin.change_pin")
+		help = i18n.Refusal(step.Kind)
 		body = v.form.build(input.NewPasswordField, []string{i18n.T("signin.new_pin"), i18n.T("signin.new_pin_again")}, busy, proceed)
 	case protocol.CodeNewPasswordRequired:
-		title, help = i18n.T("signin.change_password"), i18n.Refusal(step.Kind)
+		title = i18n.T("signin.change_password")
+		help = i18n.Refusal(step.Kind)
 		body = v.form.build(input.NewPasswordField, []string{i18n.T("signin.new_password"), i18n.T("signin.new_password_again")}, busy, proceed)
 	case protocol.CodeTOTPSetup:
-		title, help = i18n.T("signin.totp_setup"), i18n.T("signin.totp_setup_help")
+		title = i18n.T("signin.totp_setup")
+		help = i18n.T("signin.totp_setup_help")
 		body = append(drawTOTPSecret(step.Detail), v.form.build(input.NewTextField, []string{i18n.T("signin.code")}, busy, proceed)...)
 	case device.StepRecoveryCodes:
-		title, help, back = i18n.T("signin.recovery_codes"), i18n.T("signin.recovery_codes_help"), nil
+		title = i18n.T("signin.recovery_codes")
+		help = i18n.T("signin.recovery_codes_help")
+		back = nil
 		body = append(body, widget.NewPanel(widget.NewText(step.Detail, widget.StyleBody.Centered())),
 			widget.NewButton(i18n.T("integrations.copy"), widget.ButtonTinted, func() { input.CopyText(step.Detail) }).WithIcon(icons.Copy),
 			mainButton(i18n.T("signin.recovery_codes_saved"), busy, func() { proceed("") }))
 	default:
-		title, help = i18n.T("signin.second_factor"), i18n.Refusal(step.Kind)
+		title = i18n.T("signin.second_factor")
+		help = i18n.Refusal(step.Kind)
 		body = v.form.build(input.NewTextField, []string{i18n.T("signin.code")}, busy, proceed)
 	}
 	head := append([]fyne.CanvasObject{widget.NewText(title, widget.StyleTitle), widget.NewText(help, widget.StyleBody)}, refusalBanner(v.signInView.ErrorCode, false)...)
@@ -164,7 +176,8 @@ func (v *signInPage) drawStep() fyne.CanvasObject {
 func drawTOTPSecret(uri string) (out []fyne.CanvasObject) {
 	if img, err := discovery.QRImage(uri, 4); err == nil {
 		picture := canvas.NewImageFromImage(img)
-		picture.ScaleMode, picture.FillMode = canvas.ImageScalePixels, canvas.ImageFillContain
+		picture.ScaleMode = canvas.ImageScalePixels
+		picture.FillMode = canvas.ImageFillContain
 		picture.SetMinSize(fyne.NewSquareSize(260))
 		out = append(out, picture)
 	}

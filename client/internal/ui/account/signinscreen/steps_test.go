@@ -14,7 +14,8 @@ import (
 
 func fakeWithHiddenNames() *screentest.Fake {
 	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	f.SignInView.People, f.SignInView.NamesHidden = nil, true
+	f.SignInView.People = nil
+	f.SignInView.NamesHidden = true
 	return f
 }
 
@@ -39,14 +40,16 @@ func TestSignInWithTypedNameAndPassword(t *testing.T) {
 	s.ExpectCommands()
 	submit("mùa thu 4938", "mùa thu 4938")
 	s.ExpectCommands("continue sign-in mùa thu 4938")
-	if s.PressKey(fyne.KeyEscape); !s.ShowsText(i18n.T("signin.use_pin")) {
+	s.PressKey(fyne.KeyEscape)
+	if !s.ShowsText(i18n.T("signin.use_pin")) {
 		t.Error("Escape does not return to the password")
 	}
 }
 
 func TestIdleLockHidesScreensAndDialogs(t *testing.T) {
 	f := &screentest.Fake{CurrentSignInStage: device.StageSignedIn, MeetingsView: screentest.SampleMeetings()}
-	f.MeetingsView.Running, f.MeetingsView.AutoOpenID = nil, ""
+	f.MeetingsView.Running = nil
+	f.MeetingsView.AutoOpenID = ""
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Confirm(widget.Confirmation{Title: "Tờ trình nhân sự"}, func() {})
 	f.CurrentSignInStage = device.StageLocked

@@ -87,7 +87,9 @@ func New(stack *pane.Stack, services Services, links Links, id string) *Screen {
 	s := &Screen{services: services, links: links, list: pane.NewSpaceFillingComponent(), header: pane.NewComponent(),
 		banners: pane.NewComponent(), body: container.New(pane.FillLayout{})}
 	s.host = pane.NewHost(services.Device, services.Drafts, s.Refresh)
-	s.host.Stack, s.host.Save, s.host.Print = stack, links.Save, links.Print
+	s.host.Stack = stack
+	s.host.Save = links.Save
+	s.host.Print = links.Print
 	s.room = roomadmin.New(s.host, roomadmin.Services{Agenda: services.Agenda, RoomAdmin: services.Room})
 	s.units = units.New(s.host, services.Units, units.Links{AddPeople: s.room.AddPeople, OpenMeeting: links.OpenMeeting, PickWorkbook: links.PickWorkbook})
 	s.rules = rules.New(s.host, services.Rules)
@@ -113,8 +115,11 @@ func (s *Screen) Section() string { return s.tab.id }
 func (s *Screen) Show(id string) {
 	if id != "invitation" {
 		s.open(s.allowedTabs().find(id))
-	} else if s.Show("units"); s.tab.id == "units" {
-		s.units.OpenInvitation()
+	} else {
+		s.Show("units")
+		if s.tab.id == "units" {
+			s.units.OpenInvitation()
+		}
 	}
 }
 
@@ -124,7 +129,8 @@ func (s *Screen) open(t tab) {
 		return
 	}
 	s.host.Stack.Clear()
-	if s.isOverList = s.isNarrow() && s.hasList(); s.isOverList {
+	s.isOverList = s.isNarrow() && s.hasList()
+	if s.isOverList {
 		s.host.Stack.Push(pane.Page{Object: s.page, OnBack: s.backToList})
 	}
 	s.load(t)
@@ -138,11 +144,14 @@ func (s *Screen) backToList() {
 
 // load creates a tab's view, which then requests its data.
 func (s *Screen) load(t tab) {
-	s.tab, s.view, s.body.Objects = t, nil, nil
+	s.tab = t
+	s.view = nil
+	s.body.Objects = nil
 	if t.create != nil {
 		view := s.createPage(t)
 		view.Refresh()
-		s.view, s.body.Objects = view, []fyne.CanvasObject{view.Object()}
+		s.view = view
+		s.body.Objects = []fyne.CanvasObject{view.Object()}
 	}
 	s.Refresh()
 	s.page.Refresh()
@@ -203,7 +212,8 @@ func (s *Screen) refreshHeader(siblings tabList) bool {
 }
 
 func (s *Screen) buildList(sections tabList) fyne.CanvasObject {
-	isNarrow, column := s.isNarrow(), widget.Column(2)
+	isNarrow := s.isNarrow()
+	column := widget.Column(2)
 	for _, t := range sections {
 		data := widget.CardData{Title: i18n.T(t.sectionKey), Compact: !isNarrow, ShowChevron: isNarrow, Selected: !isNarrow && t.sectionKey == s.tab.sectionKey}
 		column.Objects = append(column.Objects, widget.NewCard(data, func() { s.open(t) }))
@@ -222,7 +232,8 @@ type splitLayout struct {
 }
 
 func (l splitLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	list, page := objects[0].(*fyne.Container), objects[1].(*fyne.Container)
+	list := objects[0].(*fyne.Container)
+	page := objects[1].(*fyne.Container)
 	list.Hidden = !l.s.hasList()
 	page.Hidden = !list.Hidden && l.s.isNarrow()
 	objects[2].Resize(fyne.Size{})

@@ -53,17 +53,26 @@ var suite = desktest.Suite[*Screen](func(f *desktest.Fake) (*Screen, *pane.Host)
 })
 
 func grant(v *agenda.MeetingsView, a access) {
-	v.CanAdminister, v.CanCreate, v.AdministersUnit = a&administrator != 0, a&secretary != 0, a&unitAdministrator != 0
-	if v.Me.IsAdmin, v.Me.Roles = false, roster.RolesNone; a&auditor != 0 {
+	v.CanAdminister = a&administrator != 0
+	v.CanCreate = a&secretary != 0
+	v.AdministersUnit = a&unitAdministrator != 0
+	v.Me.IsAdmin = false
+	v.Me.Roles = roster.RolesNone
+	if a&auditor != 0 {
 		v.Me.Roles = roster.RoleList(roster.Auditor)
 	}
 }
 
 // fakeOffice returns an office that is set up, except for its recovery sheet and a nearly full disk.
 func fakeOffice(a access) *desktest.Fake {
-	f, ready, at := desktest.FakeWithUnits(), readyOffice(), desktest.SampleMeetingStartTime
+	f := desktest.FakeWithUnits()
+	ready := readyOffice()
+	at := desktest.SampleMeetingStartTime
 	grant(&f.MeetingList, a)
-	f.Units.Room, f.Mail, f.RoomDevices, f.MeetingList.Maintenance.RecoverySheet = ready.room, *ready.mail, *ready.devices, true
+	f.Units.Room = ready.room
+	f.Mail = *ready.mail
+	f.RoomDevices = *ready.devices
+	f.MeetingList.Maintenance.RecoverySheet = true
 	f.Units.Room.Name = "UBND xã Tân Minh"
 	f.Health.Checks = append(ready.checks, check("disk", protocol.HealthCheckWarning, "Ổ đĩa dữ liệu chỉ còn trống 812 MB.", "Dọn bớt tệp trên ổ đĩa đó."))
 	f.Backups = protocol.Backups{Folder: "/srv/sao-luu", Last: at}
@@ -97,7 +106,8 @@ func TestEachRightGivesOnlyItsTabs(t *testing.T) {
 func TestForbiddenTabIsNeverOpened(t *testing.T) {
 	suite.RunWithFake(t, fakeOffice(secretary), laptop, func(b harness) {
 		for id, want := range map[string]string{"backups": "overview", "office": "emblem", "invitation": "people", "nonsense": "overview", "halls": "halls"} {
-			if b.UI.Show(id); b.UI.Section() != want || b.Host.Stack.Depth() > 0 {
+			b.UI.Show(id)
+			if b.UI.Section() != want || b.Host.Stack.Depth() > 0 {
 				t.Errorf("%s opens %s, want %s", id, b.UI.Section(), want)
 			}
 		}
@@ -105,7 +115,8 @@ func TestForbiddenTabIsNeverOpened(t *testing.T) {
 			t.Errorf("%d requests need an administrator", n)
 		}
 		grant(&b.Fake.MeetingList, auditor)
-		if b.UI.Refresh(); b.UI.Section() != "log" || b.ShowsText(i18n.T("admin.halls")) {
+		b.UI.Refresh()
+		if b.UI.Section() != "log" || b.ShowsText(i18n.T("admin.halls")) {
 			t.Errorf("after a change of roles, %s is open", b.UI.Section())
 		}
 	})
@@ -113,18 +124,21 @@ func TestForbiddenTabIsNeverOpened(t *testing.T) {
 
 func TestChecklistButtonsLeadToTheirCures(t *testing.T) {
 	f := fakeOffice(administrator)
-	f.MeetingList.Maintenance.PINGuessing, f.Mail = true, protocol.MailSettings{}
+	f.MeetingList.Maintenance.PINGuessing = true
+	f.Mail = protocol.MailSettings{}
 	suite.RunWithFake(t, f, laptop, func(b harness) {
 		for button, text := range map[string]string{"backups.print_sheet": i18n.T("backups.sheet_step1"), "admin.advice": "812 MB",
 			"identity.set_up": i18n.T("mail.host"), "integrations.log": i18n.T("audit.topic.refused"), "backups.start": "/srv/sao-luu"} {
 			b.UI.Show("overview")
-			if b.PressButton(i18n.T(button)); !b.ShowsText(text) || b.UI.Section() == "overview" && b.Host.Stack.Depth() == 0 {
+			b.PressButton(i18n.T(button))
+			if !b.ShowsText(text) || b.UI.Section() == "overview" && b.Host.Stack.Depth() == 0 {
 				t.Errorf("%s does not lead to %q", button, text)
 			}
 		}
 		b.AssertCalls("POST /v1/backups")
 		b.UI.Show("overview")
-		if b.PressButton(i18n.T("admin.print_instructions")); !strings.Contains(f.SavedFile, "/v1/join-sheet") {
+		b.PressButton(i18n.T("admin.print_instructions"))
+		if !strings.Contains(f.SavedFile, "/v1/join-sheet") {
 			t.Errorf("saved %q", f.SavedFile)
 		}
 	})
@@ -135,7 +149,8 @@ func TestAddingMembersStartsWithTheOfficeIfThereIsNoBody(t *testing.T) {
 	f.Units.Room.Org.Bodies = nil
 	suite.RunWithFake(t, f, laptop, func(b harness) {
 		b.UI.Show("overview")
-		if b.PressButton(i18n.T("bodies.add_members")); !b.ShowsText(i18n.T("setup.place")) {
+		b.PressButton(i18n.T("bodies.add_members"))
+		if !b.ShowsText(i18n.T("setup.place")) {
 			t.Error("the office's setup is not shown")
 		}
 	})
@@ -144,10 +159,12 @@ func TestAddingMembersStartsWithTheOfficeIfThereIsNoBody(t *testing.T) {
 func TestPhoneShowsTheListAndThenTheSection(t *testing.T) {
 	suite.RunWithFake(t, fakeOffice(administrator), desktest.PhoneWindowSize, func(b harness) {
 		b.UI.Refresh()
-		if b.TapCard(i18n.T("admin.mail")); !b.ShowsText("mail.tanminh.gov.vn:587") || b.ShowsText(i18n.T("admin.log")) {
+		b.TapCard(i18n.T("admin.mail"))
+		if !b.ShowsText("mail.tanminh.gov.vn:587") || b.ShowsText(i18n.T("admin.log")) {
 			t.Error("the section does not replace the list")
 		}
-		if b.Host.Stack.HandleEscape(); !b.ShowsText(i18n.T("admin.log")) || b.ShowsText("mail.tanminh.gov.vn:587") {
+		b.Host.Stack.HandleEscape()
+		if !b.ShowsText(i18n.T("admin.log")) || b.ShowsText("mail.tanminh.gov.vn:587") {
 			t.Error("going back does not show the list")
 		}
 	})
@@ -171,17 +188,21 @@ func TestUndoShortcutReachesOnlyAnUncoveredSection(t *testing.T) {
 		b.EditCell("Đỗ Văn Hưng", 1, "Phó Giám đốc")
 		b.Fake.PendingCallbacks[0](nil)
 		b.PressButton(i18n.T("desk.add_person"))
-		if b.UI.Undo(); len(b.Fake.RecordedCalls) != 1 {
+		b.UI.Undo()
+		if len(b.Fake.RecordedCalls) != 1 {
 			t.Error("the shortcut passed a form")
 		}
 		b.Host.Stack.HandleEscape()
-		if b.UI.Undo(); len(b.Fake.RecordedCalls) != 2 || !strings.Contains(b.Fake.RecordedCalls[1], "Position:Giám đốc") {
+		b.UI.Undo()
+		if len(b.Fake.RecordedCalls) != 2 || !strings.Contains(b.Fake.RecordedCalls[1], "Position:Giám đốc") {
 			t.Errorf("calls = %q", b.Fake.RecordedCalls)
 		}
-		if b.Fake.MeetingList.Status.ConnState = session.ConnOffline; b.ShowsText(i18n.T("desk.offline")) {
+		b.Fake.MeetingList.Status.ConnState = session.ConnOffline
+		if b.ShowsText(i18n.T("desk.offline")) {
 			t.Error("offline while connected")
 		}
-		if b.UI.Refresh(); !b.ShowsText(i18n.T("desk.offline")) {
+		b.UI.Refresh()
+		if !b.ShowsText(i18n.T("desk.offline")) {
 			t.Error("no offline banner")
 		}
 	})
@@ -200,9 +221,11 @@ func TestEveryTabFitsAPhone(t *testing.T) {
 
 // inShell shows the whole window with a mouse, for a user with some rights.
 func inShell(t *testing.T, f *desktest.Fake, a access) *screentest.Harness {
-	user, o := screentest.SignedInFake(), screentest.VietnameseOptions(1)
+	user := screentest.SignedInFake()
+	o := screentest.VietnameseOptions(1)
 	grant(&user.MeetingsView, a)
-	user.MeetingsView.Maintenance, user.MeetingsView.UnitInvitations = f.MeetingList.Maintenance, f.Units.UnitInvitations
+	user.MeetingsView.Maintenance = f.MeetingList.Maintenance
+	user.MeetingsView.UnitInvitations = f.Units.UnitInvitations
 	o.Preferences.Mouse = true
 	o.Consoles.AdministrationSections = Sections
 	o.Consoles.Administration = func(id string, _ fyne.Window, nav shell.NavigationCallbacks) shell.Console {
@@ -223,7 +246,8 @@ func TestPlaceExistsOnlyWithARight(t *testing.T) {
 
 func TestInboxLeadsAUnitsAdministratorToNameWhoAttends(t *testing.T) {
 	f := fakeOffice(unitAdministrator)
-	f.Units.Me.Person, f.Units.UnitInvitations = "hanh", 1
+	f.Units.Me.Person = "hanh"
+	f.Units.UnitInvitations = 1
 	s := inShell(t, f, unitAdministrator)
 	s.Tap(i18n.T("inbox.name_attendees"))
 	s.RunQueuedWork()

@@ -71,7 +71,8 @@ func checklist(f facts) []row {
 		rows = slices.Concat(rows, f.mailRows(), f.backupRows(), f.deviceRows(), f.alertRows(), f.healthRows())
 	} else { // only an administrator can fix these
 		for i, r := range rows {
-			if rows[i].remedy = ""; r.state != good {
+			rows[i].remedy = ""
+			if r.state != good {
 				rows[i].detail = i18n.T("admin.ask_administrator")
 			}
 		}
@@ -174,7 +175,8 @@ func (f facts) backupRows() (out []row) {
 
 func (f facts) deviceRows() (out []row) {
 	if f.security != nil && f.security.Profile != security.Standard {
-		if n := len(slices.DeleteFunc(slices.Clone(f.security.Devices), func(d protocol.DeviceApproval) bool { return d.Approved })); n > 0 {
+		n := len(slices.DeleteFunc(slices.Clone(f.security.Devices), func(d protocol.DeviceApproval) bool { return d.Approved }))
+		if n > 0 {
 			out = append(out, row{toDo, i18n.JoinWithDots(i18n.T("security.pending"), i18n.FormatNumber(n)), i18n.T("security.pending_help"), "common.open", "approvals", ""})
 		}
 	}
@@ -239,7 +241,8 @@ func (f facts) healthRows() (out []row) {
 			out = append(out, healthRow(c))
 		}
 	}
-	if office, scans := f.check("office"), f.check("ocr"); office.State == protocol.HealthCheckGood && scans.State == protocol.HealthCheckGood {
+	office, scans := f.check("office"), f.check("ocr")
+	if office.State == protocol.HealthCheckGood && scans.State == protocol.HealthCheckGood {
 		out = append(out, done("admin.files", i18n.Join(" ", office.Summary, scans.Summary), readAllChecks))
 	}
 	if passed > 0 {

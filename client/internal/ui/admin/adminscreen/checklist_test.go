@@ -44,7 +44,9 @@ func TestNewRoomListsTheFirstSetupInOrder(t *testing.T) {
 	f := facts{isAdministrator: true, mail: &protocol.MailSettings{}, devices: &protocol.AllDevices{Devices: make([]protocol.DeviceState, 1)},
 		alerts: agenda.MaintenanceAlerts{RecoverySheet: true}, checks: []protocol.HealthCheck{check("recovery_sheet", protocol.HealthCheckWarning, "", "")},
 		room: roster.State{People: map[roster.PersonID]roster.Person{"lan": {Kind: roster.KindPerson}, "screen": {Kind: roster.KindProjector}}}}
-	if got, want := openCures(f), []remedy{pastePeople, setUpOffice, addMembers, setUpMail, printRecoverySheet, printInstructions}; !slices.Equal(got, want) {
+	got := openCures(f)
+	want := []remedy{pastePeople, setUpOffice, addMembers, setUpMail, printRecoverySheet, printInstructions}
+	if !slices.Equal(got, want) {
 		t.Errorf("cures = %q, want %q", got, want)
 	}
 	f.isAdministrator = false
@@ -61,8 +63,12 @@ func TestEachProblemHasOneRowWithItsCure(t *testing.T) {
 		change func(*facts)
 		want   []remedy
 	}{
-		"none":          {func(*facts) {}, nil},
-		"still loading": {func(f *facts) { f.mail, f.devices, f.checks = nil, nil, nil }, nil},
+		"none": {func(*facts) {}, nil},
+		"still loading": {func(f *facts) {
+			f.mail = nil
+			f.devices = nil
+			f.checks = nil
+		}, nil},
 		"signer has left": {func(f *facts) {
 			delete(f.room.People, f.room.Org.IssuingBody("").Documents["notice"].Signer)
 			f.room.People["an"] = roster.Person{ID: "an"}
@@ -80,11 +86,18 @@ func TestEachProblemHasOneRowWithItsCure(t *testing.T) {
 		"lost in restore": {func(f *facts) { f.alerts.LostTitles = []string{"Đề án"} }, []remedy{dismissRestore}},
 		"changed log":     {func(f *facts) { f.alerts.LogMismatch = true }, []remedy{readAdvice}},
 		"wrong clock":     {func(f *facts) { f.alerts.Clock.Problem = protocol.ClockSystemDiffers }, []remedy{checkClock}},
-		"damage":          {func(f *facts) { f.alerts.BallotsLost, f.alerts.DamagedDocuments = true, 2 }, []remedy{readAdvice, readAdvice}},
-		"failures first":  {func(f *facts) { f.alerts.RecoverySheet, f.alerts.PINGuessing = true, true }, []remedy{readSignIns, printRecoverySheet}},
+		"damage": {func(f *facts) {
+			f.alerts.BallotsLost = true
+			f.alerts.DamagedDocuments = 2
+		}, []remedy{readAdvice, readAdvice}},
+		"failures first": {func(f *facts) {
+			f.alerts.RecoverySheet = true
+			f.alerts.PINGuessing = true
+		}, []remedy{readSignIns, printRecoverySheet}},
 	} {
 		f := readyOffice()
-		if c.change(&f); !slices.Equal(openCures(f), c.want) {
+		c.change(&f)
+		if !slices.Equal(openCures(f), c.want) {
 			t.Errorf("%s: cures = %q, want %q", name, openCures(f), c.want)
 		}
 	}

@@ -84,7 +84,8 @@ func (o *overview) model() any {
 	if o.language != "" && o.language != i18n.CurrentLanguage() {
 		o.fetch()
 	}
-	meetings, structure := o.services.Agenda.Meetings(), o.services.Units.Org()
+	meetings := o.services.Agenda.Meetings()
+	structure := o.services.Units.Org()
 	o.rows = checklist(facts{isAdministrator: meetings.CanAdminister, alerts: meetings.Maintenance, room: structure.Room, today: structure.Me.Today,
 		checks: o.health.Value.Checks, mail: loaded(&o.mail), devices: loaded(&o.devices), security: loaded(&o.security),
 		backups: loaded(&o.backups)})
@@ -109,15 +110,18 @@ func (o *overview) build() []fyne.CanvasObject {
 func (o *overview) buildRows(rows []row) fyne.CanvasObject {
 	out := make([]section.Status, len(rows))
 	for i, r := range rows {
-		if out[i] = (section.Status{Severity: r.state, Title: r.title, Detail: r.detail}); r.remedy != "" {
-			out[i].Button, out[i].Run = i18n.T(r.buttonKey), func() { o.apply(r) }
+		out[i] = (section.Status{Severity: r.state, Title: r.title, Detail: r.detail})
+		if r.remedy != "" {
+			out[i].Button = i18n.T(r.buttonKey)
+			out[i].Run = func() { o.apply(r) }
 		}
 	}
 	return section.StatusList(out...)
 }
 
 func (o *overview) buildJoinCard() fyne.CanvasObject {
-	join, card := o.services.Device.JoinInfo(), widget.Column(8)
+	join := o.services.Device.JoinInfo()
+	card := widget.Column(8)
 	if code, err := discovery.QRImage(join.QRLink, 4); err == nil && join.QRLink != "" {
 		picture := &canvas.Image{Image: code, FillMode: canvas.ImageFillContain, ScaleMode: canvas.ImageScalePixels}
 		picture.SetMinSize(fyne.NewSquareSize(min(theme.Scaled(codeSide), codeSide)))

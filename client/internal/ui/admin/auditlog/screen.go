@@ -98,7 +98,8 @@ func New(h *pane.Host, service Service, isAuditor bool, first Filter) *section.V
 	s.scroll = widget.NewScroll(widget.Column(0, s.table, s.below.Object()))
 	s.scroll.OnScrolled = func(fyne.Position) { s.fetchIfNearEnd() }
 	s.table.SetParentScroll(s.scroll)
-	s.table.OnActivated, s.table.Menu = s.openRecord, s.menu
+	s.table.OnActivated = s.openRecord
+	s.table.Menu = s.menu
 	s.object = widget.NewBar(widget.NewTopMiddleBottomLayout(s.controls.Object(), s.scroll, nil))
 	s.fetchNextPage()
 	view := &section.View{Tab: s, Actions: s.actions}
@@ -136,7 +137,9 @@ func (s *screen) query() protocol.Request[protocol.AuditLog] {
 // reload fetches the first page for the current filters. Each request is itself recorded, so the screen does not search
 // while the user types.
 func (s *screen) reload() {
-	s.text, s.records, s.log.Value.Next = strings.TrimSpace(s.search.Text()), nil, 0
+	s.text = strings.TrimSpace(s.search.Text())
+	s.records = nil
+	s.log.Value.Next = 0
 	s.scroll.ScrollToTop()
 	s.fetchNextPage()
 	s.host.Refresh()
@@ -144,7 +147,10 @@ func (s *screen) reload() {
 
 // showOnly replaces all filters.
 func (s *screen) showOnly(topic int, person, text string) {
-	s.topic, s.period, s.person, s.file = topic, 0, person, ""
+	s.topic = topic
+	s.period = 0
+	s.person = person
+	s.file = ""
 	s.search.SetText(text)
 	s.reload()
 }
@@ -181,12 +187,15 @@ func (s *screen) buildControls() fyne.CanvasObject {
 	for _, p := range periods {
 		days = append(days, input.MenuOption{Label: i18n.T(p.labelKey)})
 	}
-	ids, people := []string{""}, input.MenuLabels(i18n.T("sign_ins.everybody"))
+	ids := []string{""}
+	people := input.MenuLabels(i18n.T("sign_ins.everybody"))
 	for _, p := range s.service.People().People {
-		ids, people = append(ids, string(p.ID)), append(people, input.MenuOption{Label: p.Name, Detail: p.FullPosition()})
+		ids = append(ids, string(p.ID))
+		people = append(people, input.MenuOption{Label: p.Name, Detail: p.FullPosition()})
 	}
 	if !slices.Contains(ids, s.person) {
-		ids, people = append(ids, s.person), append(people, input.MenuOption{Label: cmp.Or(s.name, s.person)})
+		ids = append(ids, s.person)
+		people = append(people, input.MenuOption{Label: cmp.Or(s.name, s.person)})
 	}
 	return widget.WithPadding(10, 8, widget.Row(8, 0, s.search, section.Button("audit.search", icons.Search, s.reload),
 		input.NewDropDown("", topics, s.topic, func(i int) { s.topic = i; s.reload() }),
@@ -246,9 +255,11 @@ func recordRow(r protocol.AuditRecord) table.Row {
 	if r.Times > 1 {
 		action = i18n.JoinWithDots(action, i18n.T("sign_ins.repeated", i18n.FormatNumber(r.Times)))
 	}
-	what, at := table.Cell{Text: action}, r.At.In(workday.VietnamTimeZone)
+	what := table.Cell{Text: action}
+	at := r.At.In(workday.VietnamTimeZone)
 	if r.What == protocol.SignInRefused || r.Category == protocol.AuditAlerts || r.Category == protocol.AuditGuessing {
-		what.Color, what.Icon = theme.NegativeColor, icons.TriangleAlert
+		what.Color = theme.NegativeColor
+		what.Icon = icons.TriangleAlert
 	}
 	return table.Row{ID: strconv.FormatInt(r.ID, 10), Cells: []table.Cell{{Text: datefmt.TimeWithSeconds(at) + " " + datefmt.Date(at)}, {Text: actorName(r)}, what,
 		{Text: i18n.JoinWithDots(object, detail)}, {Text: r.Address, Color: theme.SecondaryTextColor}}}
@@ -282,7 +293,8 @@ func (s *screen) menu(ids []string) (items []widget.MenuItem) {
 
 // openRecord shows all fields of a record.
 func (s *screen) openRecord(id string) {
-	r, buttons := s.record(id), widget.NewWrappingRow(theme.Gap)
+	r := s.record(id)
+	buttons := widget.NewWrappingRow(theme.Gap)
 	for _, item := range s.menu([]string{id}) {
 		buttons.Add(widget.NewButton(item.Label, widget.ButtonTinted, func() {
 			s.host.Back()

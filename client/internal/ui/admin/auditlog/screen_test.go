@@ -34,7 +34,8 @@ var suite = desktest.Suite[*section.View](func(f *desktest.Fake) (*section.View,
 var sampleHash = strings.Repeat("9f86d081", 8)
 
 func sampleLog() protocol.AuditLog {
-	at, tablet := time.Date(2026, 12, 18, 0, 41, 7, 0, time.UTC), protocol.Device{ID: "a", Name: "Máy tính bảng 12"}
+	at := time.Date(2026, 12, 18, 0, 41, 7, 0, time.UTC)
+	tablet := protocol.Device{ID: "a", Name: "Máy tính bảng 12"}
 	return protocol.AuditLog{Next: 4, RetentionDays: 365, Alerts: 1, Forwarding: &protocol.AuditForwarding{Server: "siem.example.vn:6514"}, Records: []protocol.AuditRecord{
 		{ID: 8, At: at, What: protocol.AuditOpened, Category: protocol.AuditDocuments, Name: "Lê Thu Hà", Device: tablet, Address: "192.168.1.20", Hash: sampleHash,
 			Object: sampleHash, Title: "Tờ trình dự toán ngân sách.pdf", Detail: "Phiên họp thường kỳ tháng 12", DeviceTime: at.Add(-10 * time.Hour)},
@@ -58,7 +59,8 @@ func run(t *testing.T, test func(harness)) {
 
 func TestFiltersApplyToPagesAndExport(t *testing.T) {
 	run(t, func(b harness) {
-		f, person := b.Fake, b.Fake.People().People[0]
+		f := b.Fake
+		person := b.Fake.People().People[0]
 		pick(b, 0, i18n.T("audit.topic.documents"))
 		pick(b, 1, person.Name)
 		pick(b, 2, i18n.T("sign_ins.today"))
@@ -123,14 +125,16 @@ func TestScrollingReachesTheEndOfALongLog(t *testing.T) {
 func TestAdministratorIsOfferedOnlySignIns(t *testing.T) {
 	run(t, func(b harness) {
 		New(b.Host, b.Fake, false, Filter{Person: "api:a", Name: "Lịch công tác"}).Push(b.Host, "")
-		if got := b.Fake.Requests[1]; got.Query("category") != "sign_in,guessing" || got.Query("person") != "api:a" || !b.ShowsText("Lịch công tác") {
+		got := b.Fake.Requests[1]
+		if got.Query("category") != "sign_in,guessing" || got.Query("person") != "api:a" || !b.ShowsText("Lịch công tác") {
 			t.Errorf("request = %v", got)
 		}
 		test.Tap(desktest.FindAll[*input.DropDown](b.Canvas)[0])
 		if n := len(desktest.FindAll[*input.MenuRow](b.Canvas)); n != 2 {
 			t.Errorf("%d topics", n)
 		}
-		if b.PickOption(i18n.T("audit.topic.refused")); b.Fake.Requests[2].Query("refused") != "1" {
+		b.PickOption(i18n.T("audit.topic.refused"))
+		if b.Fake.Requests[2].Query("refused") != "1" {
 			t.Errorf("request = %v", b.Fake.Requests[2])
 		}
 	})

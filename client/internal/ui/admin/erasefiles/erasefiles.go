@@ -171,7 +171,8 @@ func (p *pages) openFileChoice() {
 	p.host.PushPanel(func() (any, bool) { return p.found.Revision, true }, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{section.Note(i18n.T("erase.choose_help")),
 			widget.Row(8, 0, field, widget.NewButton(i18n.T("erase.search"), widget.ButtonTinted, search).WithIcon(icons.Search))}
-		files, l := p.found.Value.Files, section.Listing{Columns: []table.Column{section.Whole("erase.find", 200, 2), section.Column("sign_ins.when", 170, 0)}}
+		files := p.found.Value.Files
+		l := section.Listing{Columns: []table.Column{section.Whole("erase.find", 200, 2), section.Column("sign_ins.when", 170, 0)}}
 		for i, f := range files {
 			l.Rows = append(l.Rows, table.Row{ID: strconv.Itoa(i), Cells: []table.Cell{{Text: f.Name}, section.TimeCell(f.At)}})
 		}
@@ -217,9 +218,11 @@ func (p *pages) openForm(file protocol.ErasableFile) {
 		}
 		return nil
 	}
-	label, help := i18n.T("erase.continue"), i18n.T("erase.ask_help")
+	label := i18n.T("erase.continue")
+	help := i18n.T("erase.ask_help")
 	if p.found.Value.SecondPerson {
-		label, help = i18n.T("erase.send_request"), i18n.T("erase.waiting_help")
+		label = i18n.T("erase.send_request")
+		help = i18n.T("erase.waiting_help")
 	}
 	objects := append([]fyne.CanvasObject{widget.NewText(file.Name, widget.StyleHeading), section.Note(describeFile(file))}, placesWarning(file.Places)...)
 	f.Open(i18n.T("erase.title"), label, append(objects, reason.Field, widget.NewBanner(widget.BannerError, help, "", nil), section.Note(i18n.T("erase.kept")))...)

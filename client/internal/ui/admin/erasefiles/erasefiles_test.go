@@ -23,7 +23,8 @@ type harness = desktest.Harness[*section.View]
 var sampleFile = protocol.ErasableFile{Hash: "new", Name: "Bảng lương tháng 11.xlsx", At: desktest.SampleMeetingStartTime, Meetings: []string{"Phiên họp thường kỳ tháng 11"}, Places: 2}
 
 var suite = desktest.Suite[*section.View](func(f *desktest.Fake) (*section.View, *pane.Host) {
-	at, h := desktest.SampleMeetingStartTime, desktest.NewHost(f)
+	at := desktest.SampleMeetingStartTime
+	h := desktest.NewHost(f)
 	f.Units = admin.OrgView{Me: roster.Actor{Person: "lan"}, Room: roster.State{People: map[roster.PersonID]roster.Person{
 		"lan": {ID: "lan", Name: "Đỗ Thị Lan", Admin: true}, "ha": {ID: "ha", Name: "Lê Thu Hà"}}}}
 	f.ErasableFiles.Files = []protocol.ErasableFile{sampleFile}
@@ -91,7 +92,10 @@ func TestOnlyAnotherPersonsRequestCanBeApproved(t *testing.T) {
 
 func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	fake, small, phone, vi := desktest.FakeWithDraftMeeting, fyne.NewSize(1024, 768), desktest.PhoneWindowSize, i18n.Vietnamese
+	fake := desktest.FakeWithDraftMeeting
+	small := fyne.NewSize(1024, 768)
+	phone := desktest.PhoneWindowSize
+	vi := i18n.Vietnamese
 	suite.TakeScreenshot(t, "erase-list", fake, small, vi, desktest.LightTheme, nil)
 	suite.TakeScreenshot(t, "erase-choose-phone", fake, phone, vi, desktest.LightTheme, func(b harness) { uitest.TapText(b.Canvas, i18n.T("erase.choose")) })
 	suite.TakeScreenshot(t, "erase-form", fake, small, vi, desktest.LightTheme, func(b harness) { (&pages{host: b.Host}).openForm(sampleFile) })

@@ -46,7 +46,8 @@ func (p *Pages) submit(f *form.Form, settings protocol.IdentitySettings, fields 
 }
 
 func (p *Pages) openLDAPForm() {
-	old, f := p.state.Value.Settings.LDAP, form.New(p.host, "identity-ldap")
+	old := p.state.Value.Settings.LDAP
+	f := form.New(p.host, "identity-ldap")
 	address := addField(f, "identity.ldap_url", "ldaps://dc1.hailam.gov.vn", old.URL, "identity.bad_ldap_url")
 	user := addField(f, "identity.ldap_user", "phonghop@hailam.gov.vn", old.User, "refusal.invalid")
 	password := addSecretField(f, "identity.ldap_password", old.URL != "")
@@ -65,7 +66,8 @@ func (p *Pages) openLDAPForm() {
 }
 
 func (p *Pages) openOIDCForm() {
-	old, f := p.state.Value.Settings.OIDC, form.New(p.host, "identity-oidc")
+	old := p.state.Value.Settings.OIDC
+	f := form.New(p.host, "identity-oidc")
 	issuer := addField(f, "identity.oidc_issuer", "https://sso.hailam.gov.vn", old.Issuer, "identity.bad_https_url")
 	client := addField(f, "identity.oidc_client", "phonghop", old.ClientID, "refusal.invalid")
 	secret := addSecretField(f, "identity.oidc_secret", old.Issuer != "")

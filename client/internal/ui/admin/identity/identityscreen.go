@@ -69,7 +69,8 @@ func (p *Pages) buildOverview() []fyne.CanvasObject {
 	now := p.state.Value.Settings
 	ldap := provider{"identity.ldap", "identity.ldap_help", now.LDAP.URL, p.state.Value.LDAPCheck, p.openLDAPForm, now, protocol.IdentitySettings{OIDC: now.OIDC}}
 	oidc := provider{"identity.oidc", "identity.oidc_help", now.OIDC.Issuer, p.state.Value.OIDCCheck, p.openOIDCForm, now, protocol.IdentitySettings{LDAP: now.LDAP}}
-	ldap.trusting.LDAP.Certificate, oidc.trusting.OIDC.Certificate = ldap.check.Certificate, oidc.check.Certificate
+	ldap.trusting.LDAP.Certificate = ldap.check.Certificate
+	oidc.trusting.OIDC.Certificate = oidc.check.Certificate
 	providers := slices.Concat(p.buildProvider(ldap), []fyne.CanvasObject{widget.Divider()}, p.buildProvider(oidc))
 	return []fyne.CanvasObject{section.Note(i18n.T("identity.help")), widget.NewPanel(widget.Column(8, providers...))}
 }

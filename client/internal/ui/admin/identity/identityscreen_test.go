@@ -63,7 +63,8 @@ func TestFormShowsTheRefusedFieldAndKeepsTheOtherProvider(t *testing.T) {
 		b.TextFieldAt(0).SetText(want.LDAP.URL)
 		b.PressButton(i18n.T("common.save"))
 		b.AssertCalls(uitest.Request{Call: protocol.SaveIdentitySettings.With(want).Call}.String())
-		if respond(b, &session.Error{Code: protocol.CodeInvalid, Detail: "ldap.url"}); !b.ShowsText(i18n.T("identity.bad_ldap_url")) {
+		respond(b, &session.Error{Code: protocol.CodeInvalid, Detail: "ldap.url"})
+		if !b.ShowsText(i18n.T("identity.bad_ldap_url")) {
 			t.Error("the invalid address is not explained")
 		}
 	})
@@ -85,7 +86,8 @@ func TestManyAccountsAreAddedInBatches(t *testing.T) {
 	run(t, func(b harness) {
 		b.UI.changeLinks(make([]protocol.IdentityLink, protocol.MaxIdentityLinks+1)...)
 		respond(b, nil)
-		if respond(b, nil); len(b.Fake.RecordedCalls) != 2 || b.Fake.RecordedCalls[1] != "POST /v1/identity-provider/links {Links:[{}]}" {
+		respond(b, nil)
+		if len(b.Fake.RecordedCalls) != 2 || b.Fake.RecordedCalls[1] != "POST /v1/identity-provider/links {Links:[{}]}" {
 			t.Errorf("requests: %q", b.Fake.RecordedCalls)
 		}
 	})

@@ -94,7 +94,8 @@ func (p *Pages) buildKey(account string, k protocol.APIKey) []fyne.CanvasObject 
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: protocol.APIKeyPrefix + k.ID + "_…",
 		Subtitle: i18n.Join("\n", i18n.T("integrations.key_created", section.FormatTime(k.Created)), lastUse(k))}
 	if !k.Revoked.IsZero() {
-		data.Badge.Icon, data.Subtitle = icons.X, i18n.Join("\n", i18n.T("integrations.key_revoked", section.FormatTime(k.Revoked)), lastUse(k))
+		data.Badge.Icon = icons.X
+		data.Subtitle = i18n.Join("\n", i18n.T("integrations.key_revoked", section.FormatTime(k.Revoked)), lastUse(k))
 		return []fyne.CanvasObject{widget.NewCard(data, nil)}
 	}
 	revoke := widget.NewButton(i18n.T("integrations.revoke"), widget.ButtonDestructive, func() {
@@ -114,7 +115,8 @@ var errNothingSelected = device.NewError("nothing_selected")
 
 // openAccountForm edits an account. For the zero account, it creates one and issues its first key.
 func (p *Pages) openAccountForm(old protocol.ServiceAccount) {
-	id, f := cmp.Or(old.ID, uuid.NewString()), form.New(p.host, "service-account", old.ID)
+	id := cmp.Or(old.ID, uuid.NewString())
+	f := form.New(p.host, "service-account", old.ID)
 	name := f.AddInput(i18n.T("integrations.name"), i18n.T("integrations.name_hint"), old.Name, true, roster.MaxName)
 	scopes := newChoices(f, scopeKeyPrefix, protocol.Scopes(), old.Scopes)
 	f.Save = func() error {

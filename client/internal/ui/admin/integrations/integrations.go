@@ -41,7 +41,8 @@ func New(h *pane.Host, service Service, openLog func(id, name string)) *Pages {
 // send sends a request. onSuccess, which may be nil, gets the secret of the response.
 func (p *Pages) send(r protocol.Request[protocol.Integrations], onSuccess func(secret string)) {
 	p.all.Load(p.host, r, func(all protocol.Integrations, err error) {
-		if p.all.Value.Secret = ""; err == nil && onSuccess != nil {
+		p.all.Value.Secret = ""
+		if err == nil && onSuccess != nil {
 			onSuccess(all.Secret)
 		}
 	})
@@ -73,7 +74,8 @@ func (p *Pages) layout(title string, buttons []fyne.CanvasObject, objects ...fyn
 
 // showSecret shows a key or a signing secret, which the server never sends again.
 func (p *Pages) showSecret(title, secret string) {
-	h, copied := p.host, false
+	h := p.host
+	copied := false
 	h.PushPanel(func() (any, bool) { return copied, true }, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("integrations.secret_help"), "", nil), section.Heading(secret)}
 		if copied {

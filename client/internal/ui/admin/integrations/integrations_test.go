@@ -23,7 +23,8 @@ type harness = desktest.Harness[*Pages]
 const sampleKey = "phk_x5tb6wne_EXAMPLEEXAMPLEEXAMPLEEXAMP"
 
 var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
-	at, owner := desktest.SampleMeetingStartTime, device.PersonRow{ID: "admin", Name: "Trần Thu Vân", IsAdmin: true}
+	at := desktest.SampleMeetingStartTime
+	owner := device.PersonRow{ID: "admin", Name: "Trần Thu Vân", IsAdmin: true}
 	f.Roster.People = append(slices.Clip(f.Roster.People), owner)
 	f.IntegrationList = protocol.Integrations{
 		Accounts: []protocol.ServiceAccount{
@@ -69,17 +70,20 @@ func TestNewAccountShowsItsKeyOnce(t *testing.T) {
 
 		b.TapIconButton(i18n.T("integrations.scope.tasks_read"))
 		b.PressButton(i18n.T("common.save"))
-		saved, list := lastRequest(b), &b.Fake.IntegrationList
+		saved := lastRequest(b)
+		list := &b.Fake.IntegrationList
 		list.Accounts = append(list.Accounts, protocol.ServiceAccount{ID: strings.TrimPrefix(saved[1], "/v1/service-accounts/")})
 		respond(b, nil)
 		b.AssertCalls("PUT /v1/service-accounts/ID {Name:Cổng thông tin Scopes:[tasks:read]}", "POST /v1/service-accounts/ID/keys")
 		list.Secret = sampleKey
 		respond(b, nil)
 		wantText(b, sampleKey)
-		if b.PressButton(i18n.T("integrations.copy")); input.ClipboardText() != sampleKey {
+		b.PressButton(i18n.T("integrations.copy"))
+		if input.ClipboardText() != sampleKey {
 			t.Errorf("the clipboard has %q", input.ClipboardText())
 		}
-		if b.PressButton(i18n.T("common.done")); b.ShowsText(sampleKey) || b.UI.all.Value.Secret != "" {
+		b.PressButton(i18n.T("common.done"))
+		if b.ShowsText(sampleKey) || b.UI.all.Value.Secret != "" {
 			t.Error("the key is kept after its page was closed")
 		}
 		wantText(b, i18n.T("integrations.keys"))
@@ -125,14 +129,16 @@ func TestNewWebhookGetsASecretAfterALostResponse(t *testing.T) {
 		b.PressButton(i18n.T("common.save"))
 		list := &b.Fake.IntegrationList
 		list.Webhooks = append(list.Webhooks, protocol.Webhook{ID: strings.TrimPrefix(path, "/v1/webhooks/")})
-		if respond(b, nil); lastRequest(b)[1] != path+"/secret" {
+		respond(b, nil)
+		if lastRequest(b)[1] != path+"/secret" {
 			t.Fatalf("requests: %q", b.Fake.RecordedCalls)
 		}
 		list.Secret = "whsec_c2VjcmV0"
 		respond(b, nil)
 		wantText(b, list.Secret)
 		b.PressButton(i18n.T("common.done"))
-		if b.PressButton(i18n.T("integrations.test")); lastRequest(b)[1] != path+"/test" {
+		b.PressButton(i18n.T("integrations.test"))
+		if lastRequest(b)[1] != path+"/test" {
 			t.Errorf("requests: %q", b.Fake.RecordedCalls)
 		}
 	})
@@ -159,7 +165,8 @@ func TestPagesFitPhone(t *testing.T) { suite.AssertFitsPhone(t, openerByPage) }
 
 func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	fake, small := desktest.FakeWithDraftMeeting, fyne.NewSize(1024, 768)
+	fake := desktest.FakeWithDraftMeeting
+	small := fyne.NewSize(1024, 768)
 	for _, page := range []string{"list", "account", "account-form"} {
 		suite.TakeScreenshot(t, "integrations-"+page, fake, small, i18n.Vietnamese, desktest.LightTheme, openerByPage[page])
 	}

@@ -108,7 +108,8 @@ func (p *Pages) showWebhookSecret(secret string) {
 
 // openWebhookForm edits a webhook. For the zero webhook, it creates one.
 func (p *Pages) openWebhookForm(old protocol.Webhook) {
-	id, f := cmp.Or(old.ID, uuid.NewString()), form.New(p.host, "webhook", old.ID)
+	id := cmp.Or(old.ID, uuid.NewString())
+	f := form.New(p.host, "webhook", old.ID)
 	if old.ID == "" {
 		old.Events = protocol.WebhookEventTypes()
 	}
@@ -131,7 +132,8 @@ func (p *Pages) openWebhookForm(old protocol.Webhook) {
 			if old.ID != "" {
 				return
 			}
-			if p.openWebhook(id); secret != "" {
+			p.openWebhook(id)
+			if secret != "" {
 				p.showWebhookSecret(secret)
 			} else { // an earlier attempt created the webhook, but its response was lost
 				p.send(protocol.ReplaceWebhookSecret.At(id), p.showWebhookSecret)

@@ -30,7 +30,8 @@ type otherRoomPeopleSearch struct {
 
 func (rp *Pages) suggestPeopleFromOtherRooms(x *personFields) {
 	d := &otherRoomPeopleSearch{pages: rp, fields: x}
-	x.name.Suggestions, x.name.UpdateSuggestions = pane.NewComponent(), d.update
+	x.name.Suggestions = pane.NewComponent()
+	x.name.UpdateSuggestions = d.update
 	x.name.Field.OnChanged = func(string) {
 		d.update()
 		x.form.ScheduleAutosave()
@@ -40,12 +41,15 @@ func (rp *Pages) suggestPeopleFromOtherRooms(x *personFields) {
 // update searches other rooms for the name typed so far and shows the results. At most one search request runs at a
 // time.
 func (d *otherRoomPeopleSearch) update() {
-	rp, typed := d.pages, strings.TrimSpace(d.fields.name.Field.Text())
+	rp := d.pages
+	typed := strings.TrimSpace(d.fields.name.Field.Text())
 	writing := d.fields.form.FocusedInput == d.fields.name && len([]rune(typed)) >= minSearchLen
 	if writing && !rp.serverHasOneRoom && !d.requestPending && typed != d.lastQuery {
-		d.requestPending, d.lastQuery = true, typed
+		d.requestPending = true
+		d.lastQuery = typed
 		pane.Fetch(rp.host, protocol.SearchDirectory.At().Query("q", typed), func(found protocol.Directory, err error) {
-			d.requestPending, d.results = false, found.People
+			d.requestPending = false
+			d.results = found.People
 			rp.serverHasOneRoom = device.ErrorCode(err) == protocol.CodeNotFound
 			d.update()
 		})
@@ -71,7 +75,8 @@ func (d *otherRoomPeopleSearch) buildPersonCards(people []protocol.DirectoryPers
 	for _, p := range people {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Person.Name, Subtitle: i18n.JoinWithDots(p.Person.Position, p.Room)}
 		if p.Requested {
-			data.Chips, data.ChipsBelow = []*widget.Chip{widget.NewChip(i18n.T("join_room.waiting"), widget.ChipWaiting)}, true
+			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join_room.waiting"), widget.ChipWaiting)}
+			data.ChipsBelow = true
 		}
 		objects = append(objects, widget.NewCard(data, func() { d.confirmRequest(p) }))
 	}
@@ -86,7 +91,9 @@ func (d *otherRoomPeopleSearch) confirmRequest(p protocol.DirectoryPerson) {
 		YesLabel: i18n.T("join_room.request"), NoLabel: i18n.T("common.cancel")}
 	if p.Requested {
 		call = protocol.WithdrawPersonRequest.At(id).Call
-		question.Title, question.YesLabel, question.NoLabel = i18n.T("join_room.waiting"), i18n.T("erase.withdraw"), i18n.T("common.close")
+		question.Title = i18n.T("join_room.waiting")
+		question.YesLabel = i18n.T("erase.withdraw")
+		question.NoLabel = i18n.T("common.close")
 	}
 	d.pages.host.Confirm(question, func() { d.pages.host.Send(call, d.fields.form.BeginRequest(nil)) })
 }

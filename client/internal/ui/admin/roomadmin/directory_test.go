@@ -44,7 +44,8 @@ func TestPeopleOfOtherRoomsAreOffered(t *testing.T) {
 		b.TextFieldAt(3).SetText("70")
 		b.TapCard("Nguyễn Văn Lâm")
 		b.PressButton(i18n.T("join_room.request"))
-		if calls := fmt.Sprint(b.Fake.RecordedCalls); !strings.Contains(calls, "PUT /v1/directory/lam/request") || !strings.Contains(calls, "Order:70") {
+		calls := fmt.Sprint(b.Fake.RecordedCalls)
+		if !strings.Contains(calls, "PUT /v1/directory/lam/request") || !strings.Contains(calls, "Order:70") {
 			t.Fatalf("calls: %s", calls)
 		}
 		b.Fake.PendingCallbacks[0](nil)

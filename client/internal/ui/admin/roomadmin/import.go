@@ -41,7 +41,8 @@ func (rp *Pages) OpenPeopleImportPage() {
 		skipped: widget.NewText("", widget.StyleSecondary),
 		choices: map[string]roster.PersonID{}, ticks: map[int]bool{}}
 	p.entry.SetMinRowsVisible(3)
-	p.entry.Wrapping, p.entry.OnChanged = fyne.TextWrapOff, func(string) { clear(p.ticks); p.refresh() }
+	p.entry.Wrapping = fyne.TextWrapOff
+	p.entry.OnChanged = func(string) { clear(p.ticks); p.refresh() }
 	p.preview = table.New(section.Whole("desk.column_name", 180, 1), section.Column("desk.column_position", 180, 2),
 		table.Column{Title: i18n.T("roster.order"), Width: 80, WideOnly: true}, section.Column("desk.column_contact", 180, 2),
 		section.Whole("desk.column_notes", 180, 2))
@@ -86,7 +87,8 @@ func (p *pastePage) refresh() bool {
 	var ids []string
 	for n, r := range p.rows {
 		if p.isTicked(n) {
-			ticked, ids = append(ticked, r), append(ids, strconv.Itoa(n))
+			ticked = append(ticked, r)
+			ids = append(ids, strconv.Itoa(n))
 		}
 	}
 	if !slices.Equal(ids, p.preview.Selection()) {
@@ -100,7 +102,8 @@ func (p *pastePage) refresh() bool {
 
 // updateButton reports whether a text has changed.
 func (p *pastePage) updateButton(ticked []importRow) bool {
-	label, skipped := i18n.N("desk.paste_add", len(ticked)-countUpdates(ticked)), ""
+	label := i18n.N("desk.paste_add", len(ticked)-countUpdates(ticked))
+	skipped := ""
 	if n := countUpdates(ticked); n > 0 && n == len(ticked) {
 		label = i18n.N("desk.paste_reach", n)
 	}
@@ -176,8 +179,10 @@ func withCandidates(note table.Cell, r importRow, choose func(row string, who ro
 	}
 	people := append(slices.Clone(r.candidates), roster.Person{ID: namesake, Name: i18n.T("desk.paste_namesake")})
 	for _, p := range people {
-		note.Options, note.OptionDetails = append(note.Options, p.Name), append(note.OptionDetails, p.FullPosition())
+		note.Options = append(note.Options, p.Name)
+		note.OptionDetails = append(note.OptionDetails, p.FullPosition())
 	}
-	note.Text, note.OnChoose = cmp.Or(note.Text, i18n.T("desk.paste_namesake")), func(i int) { choose(r.key, people[i].ID) }
+	note.Text = cmp.Or(note.Text, i18n.T("desk.paste_namesake"))
+	note.OnChoose = func(i int) { choose(r.key, people[i].ID) }
 	return note
 }

@@ -84,11 +84,13 @@ func TestParseTable(t *testing.T) {
 		"Họ tên\tĐT\tEmail\nAn\t'0912345678\tchưa có":                                           {Phone: "0912345678"},
 		"An\tx\ty\t5\tghi chú": {},
 	} {
-		if rows := parseTable(pasted, admin.PeopleView{People: known}, nil); len(rows) != 1 || rows[0].contact != want || rows[0].errorTranslationKey != "" {
+		rows := parseTable(pasted, admin.PeopleView{People: known}, nil)
+		if len(rows) != 1 || rows[0].contact != want || rows[0].errorTranslationKey != "" {
 			t.Errorf("%q: %+v", pasted, rows)
 		}
 	}
-	if rows := parseTable("Tên\tEmail\nAn\tan@", admin.PeopleView{People: known}, nil); rows[0].errorTranslationKey != "" || rows[0].unreadContact != "an@" {
+	rows := parseTable("Tên\tEmail\nAn\tan@", admin.PeopleView{People: known}, nil)
+	if rows[0].errorTranslationKey != "" || rows[0].unreadContact != "an@" {
 		t.Errorf("an invalid address gives %+v", rows)
 	}
 	var long strings.Builder
@@ -230,12 +232,14 @@ func TestTicksDecideWhoIsAdded(t *testing.T) {
 		if !b.ShowsText(i18n.N("desk.paste_add", 4)) || !b.ShowsText(i18n.T("desk.paste_skipped", 2)) {
 			t.Error("the rows without a number are ticked")
 		}
-		if b.TickRows("Vũ Ga"); !b.ShowsText(i18n.N("desk.paste_add", 5)) {
+		b.TickRows("Vũ Ga")
+		if !b.ShowsText(i18n.N("desk.paste_add", 5)) {
 			t.Error("a tick is ignored")
 		}
 		preview, id := b.FindRow("Vũ An")
 		preview.SetSelection(id)
-		if preview.OnSelectionChanged(); !b.ShowsText(i18n.N("desk.paste_add", 1)) {
+		preview.OnSelectionChanged()
+		if !b.ShowsText(i18n.N("desk.paste_add", 1)) {
 			t.Error("unticked rows are added")
 		}
 	})
@@ -262,12 +266,14 @@ func TestGroupHeadingsGiveTheUnit(t *testing.T) {
 func TestNamesakesInOneTableAreToldApartByTheirAddresses(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		const first = "Họ và tên\tChức vụ\tĐơn vị\tEmail\nVi Văn Tuấn\tChuyên viên\tPhòng Kinh tế\ttuanvv@tanphu.gov.vn\n"
-		if rows := validRows(parseTable(first+"Vi Văn Tuấn\tChuyên viên\tVăn phòng\ttuanvv2@tanphu.gov.vn", b.Fake.Roster, nil)); len(rows) != 2 {
+		rows := validRows(parseTable(first+"Vi Văn Tuấn\tChuyên viên\tVăn phòng\ttuanvv2@tanphu.gov.vn", b.Fake.Roster, nil))
+		if len(rows) != 2 {
 			t.Errorf("%d people are added, want 2", len(rows))
 		}
 		b.UI.OpenPeopleImportPage()
 		findPasteField(b).SetText(first + "Vi Văn Tuấn\tỦy viên\tVăn phòng\t")
-		if b.PressButton(i18n.N("desk.paste_add", 1)); !b.ShowsText(i18n.T("desk.paste_unchosen", "Vi Văn Tuấn")) {
+		b.PressButton(i18n.N("desk.paste_add", 1))
+		if !b.ShowsText(i18n.T("desk.paste_unchosen", "Vi Văn Tuấn")) {
 			t.Error("a namesake without an address is left out without a question")
 		}
 	})
@@ -286,7 +292,9 @@ func TestMergedUnitCellsAreFilledDownWithinTheirGroup(t *testing.T) {
 	if got, want := units(merged), []string{"Kinh tế", "Kinh tế", "Văn hóa", "Văn hóa", ""}; !slices.Equal(got, want) {
 		t.Errorf("merged cells: %q, want %q", got, want)
 	}
-	if got, want := units("1\tVi An\tTP\tKinh tế\n2\tVi Ba\tCV\tKinh tế\n3\tVi Ca\tCV\t\n"), []string{"Kinh tế", "Kinh tế", ""}; !slices.Equal(got, want) {
+	got := units("1\tVi An\tTP\tKinh tế\n2\tVi Ba\tCV\tKinh tế\n3\tVi Ca\tCV\t\n")
+	want := []string{"Kinh tế", "Kinh tế", ""}
+	if !slices.Equal(got, want) {
 		t.Errorf("a list that repeats its units: %q, want %q", got, want)
 	}
 	for name, rows := range map[string]string{"the first person": "1\tVi Hà\tCV\t\n" + merged, "a head": strings.Replace(merged, "Vi Ba\tCV", "Vi Ba\tTrưởng Công an", 1)} {

@@ -95,7 +95,8 @@ func (x *rosterImport) importNext() {
 		p.person.ID = rp.services.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p.person, PIN: p.pin, Contact: p.contact, Positions: p.positions}, onResult)
 	case rp.contactsByPerson == nil:
 		rp.fetchContacts(func(err error) {
-			if x.lastErr = err; err == nil {
+			x.lastErr = err
+			if err == nil {
 				x.importNext()
 			}
 		})
@@ -153,9 +154,13 @@ func (x *rosterImport) build() fyne.CanvasObject {
 // slipButton returns the button that prints the PIN slips, or saves them on a device that cannot print. It returns
 // nothing if the device can do neither.
 func (x *rosterImport) slipButton() []fyne.CanvasObject {
-	label, icon, output := i18n.T("pins.print"), icons.FileText, x.pages.host.Print
+	label := i18n.T("pins.print")
+	icon := icons.FileText
+	output := x.pages.host.Print
 	if output == nil {
-		label, icon, output = i18n.T("pins.save"), icons.Download, x.pages.host.Save
+		label = i18n.T("pins.save")
+		icon = icons.Download
+		output = x.pages.host.Save
 	}
 	if output == nil {
 		return nil
@@ -173,7 +178,8 @@ func (x *rosterImport) outputSlips(output func(name string, pdf []byte, done fun
 		batch.Handouts = append(batch.Handouts, protocol.PINHandout{Person: string(p.person.ID), PIN: p.pin})
 	}
 	done := host.Lifecycle.MainThreadCallback(func(err error) {
-		x.slipsDone, x.slipsErr = x.slipsDone || err == nil, err
+		x.slipsDone = x.slipsDone || err == nil
+		x.slipsErr = err
 		host.Refresh()
 	})
 	x.pages.services.RoomAdmin.RetryPINHandouts(batch, func(result admin.BulkPINChangeProgress) {

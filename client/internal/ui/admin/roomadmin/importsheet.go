@@ -78,7 +78,8 @@ type sheet struct {
 func readSheet(pasted string) (s sheet) {
 	s.rows = splitCells(pasted)
 	for i, row := range s.rows[:min(len(s.rows), maxTitleRows)] {
-		if s.columns, s.hasHeader = parseHeader(row); s.hasHeader {
+		s.columns, s.hasHeader = parseHeader(row)
+		if s.hasHeader {
 			s.rows = joinBrokenRows(s.rows[i+1:], len(row))
 			break
 		}
@@ -86,17 +87,23 @@ func readSheet(pasted string) (s sheet) {
 	if !s.hasHeader && len(s.rows) > 0 {
 		s.columns = map[field]int{fieldName: 0, fieldPosition: 1, fieldUnit: 2, fieldOrder: 3, fieldMail: 4, fieldPhone: 5}
 		if parseOrder(cellAt(s.rows[0], 0)) > 0 {
-			s.columns[fieldOrder], s.columns[fieldName], s.columns[fieldPosition], s.columns[fieldUnit] = 0, 1, 2, 3
+			s.columns[fieldOrder] = 0
+			s.columns[fieldName] = 1
+			s.columns[fieldPosition] = 2
+			s.columns[fieldUnit] = 3
 		}
 	}
 	s.fillDittos()
-	numbered, seen := 0, map[int]bool{}
+	numbered := 0
+	seen := map[int]bool{}
 	for _, row := range s.rows {
 		if n := parseOrder(s.cell(row, fieldOrder)); n > 0 && hasLetter(s.cell(row, fieldName)) {
-			numbered, seen[n] = numbered+1, true
+			numbered = numbered + 1
+			seen[n] = true
 		}
 	}
-	s.isNumbered, s.isOrdered = 2*numbered > len(s.rows), numbered == len(seen)
+	s.isNumbered = 2*numbered > len(s.rows)
+	s.isOrdered = numbered == len(seen)
 	return s
 }
 
@@ -118,7 +125,9 @@ func (s sheet) fillDittos() {
 // hasMergedUnits reports whether the units seem to come from merged cells, of which only the first row has the text: no unit
 // is repeated in the next row, at least a third of the people have none, and neither the first person nor a head is among them.
 func (s sheet) hasMergedUnits() bool {
-	people, blank, above := 0, 0, ""
+	people := 0
+	blank := 0
+	above := ""
 	for _, row := range s.rows {
 		if _, isHeading := s.unitOfGroup(row); isHeading || !hasLetter(s.cell(row, fieldName)) {
 			continue
@@ -127,7 +136,9 @@ func (s sheet) hasMergedUnits() bool {
 		if unit != "" && unit == above || unit == "" && (people == 0 || headTitle.MatchString(s.cell(row, fieldPosition))) {
 			return false
 		}
-		if people, above = people+1, unit; unit == "" {
+		people = people + 1
+		above = unit
+		if unit == "" {
 			blank++
 		}
 	}
@@ -180,7 +191,8 @@ func properName(name string) string {
 	inWord := false
 	return strings.Map(func(r rune) rune {
 		wasInWord := inWord
-		if inWord = unicode.IsLetter(r); wasInWord {
+		inWord = unicode.IsLetter(r)
+		if wasInWord {
 			return unicode.ToLower(r)
 		}
 		return r
@@ -202,7 +214,8 @@ func parseHeader(row []string) (columns map[field]int, ok bool) {
 	}
 	name, ok := columns[fieldName]
 	if _, isSplit := columns[fieldFamilyName]; ok && !isSplit && name+2 < len(row) && cellAt(row, name+1) == "" {
-		columns[fieldFamilyName], columns[fieldName] = name, name+1 // one heading is merged over both parts of the name
+		columns[fieldFamilyName] = name
+		columns[fieldName] = name + 1 // one heading is merged over both parts of the name
 	}
 	return columns, ok
 }
@@ -220,11 +233,13 @@ func (s sheet) parseRow(row []string) importRow {
 	clean := func(cell string, limit int) string {
 		line, ok := text.CleanLine(cell, 0, limit)
 		if !ok {
-			x.errorTranslationKey, line = "desk.paste_too_long", string([]rune(cell)[:min(40, len([]rune(cell)))])
+			x.errorTranslationKey = "desk.paste_too_long"
+			line = string([]rune(cell)[:min(40, len([]rune(cell)))])
 		}
 		return line
 	}
-	p, name := &x.person, strings.TrimSpace(s.cell(row, fieldFamilyName)+" "+s.cell(row, fieldName))
+	p := &x.person
+	name := strings.TrimSpace(s.cell(row, fieldFamilyName) + " " + s.cell(row, fieldName))
 	if !hasLetter(name) { // such as the row that numbers the columns
 		return x
 	}
@@ -284,7 +299,9 @@ func hasLetter(s string) bool { return strings.ContainsFunc(s, unicode.IsLetter)
 func splitCells(pasted string) [][]string {
 	pasted = strings.ToValidUTF8(pasted[:min(len(pasted), maxPastedBytes)], "")
 	r := csv.NewReader(strings.NewReader(pasted))
-	r.Comma, r.LazyQuotes, r.FieldsPerRecord = '\t', true, -1
+	r.Comma = '\t'
+	r.LazyQuotes = true
+	r.FieldsPerRecord = -1
 	rows, err := r.ReadAll()
 	if err != nil || strings.Count(pasted, `"`)%2 == 1 { // unbalanced quote: split each line separately
 		rows = nil

@@ -48,19 +48,25 @@ func parseTable(pasted string, room admin.PeopleView, choices map[string]roster.
 		}
 	}
 	matcher := rowMatcher{room.Matcher(), room, choices, map[string]org.Unit{}, map[roster.PersonID]bool{}, map[roster.PersonID]string{}}
-	sheet, accepted, group := readSheet(pasted), 0, ""
+	sheet := readSheet(pasted)
+	accepted := 0
+	group := ""
 	sheet.isOrdered = sheet.isOrdered && !sheet.isFurtherList(room)
-	isMerged, above := sheet.hasMergedUnits(), ""
+	isMerged := sheet.hasMergedUnits()
+	above := ""
 	for _, row := range sheet.rows {
 		x := sheet.parseRow(row)
 		if unit, isHeading := sheet.unitOfGroup(row); isHeading {
 			group, _ = text.CleanLine(unit, 0, roster.MaxUnit)
-			x.isDoubtful, x.unitOfGroup, above = true, group, ""
+			x.isDoubtful = true
+			x.unitOfGroup = group
+			above = ""
 		} else if line := strings.Join(row, ""); (x.isDoubtful || x.person.Name == "") && hasLetter(line) && line == strings.ToUpper(line) {
 			group, above = "", "" // a heading that names no known kind of unit
 		} else if !x.isDoubtful {
 			if isMerged {
-				x.hasUnitFromAbove, above = x.person.Unit == "" && above != "", cmp.Or(x.person.Unit, above)
+				x.hasUnitFromAbove = x.person.Unit == "" && above != ""
+				above = cmp.Or(x.person.Unit, above)
 			}
 			x.person.Unit = cmp.Or(x.person.Unit, above, group)
 		}
@@ -73,7 +79,8 @@ func parseTable(pasted string, room admin.PeopleView, choices map[string]roster.
 		if x.errorTranslationKey == "" && accepted == maxPastedRows {
 			x.errorTranslationKey = "desk.paste_later"
 		} else if x.errorTranslationKey == "" {
-			if matcher.match(&x, len(out)); x.errorTranslationKey == "" {
+			matcher.match(&x, len(out))
+			if x.errorTranslationKey == "" {
 				accepted++
 			}
 		}
@@ -124,7 +131,8 @@ func (m *rowMatcher) post(p roster.Person) org.Post {
 func (m *rowMatcher) match(x *importRow, index int) {
 	post := m.post(x.person)
 	found := m.Match(x.person.Name, post)
-	x.key, x.candidates = fmt.Sprint(index, " ", x.person.Name), found.Candidates
+	x.key = fmt.Sprint(index, " ", x.person.Name)
+	x.candidates = found.Candidates
 	chosen := cmp.Or(m.choices[x.key], found.Person.ID)
 	mayBeSame := func(p roster.Person) bool {
 		return m.mails[p.ID] == "" || x.contact.Mail == "" || strings.EqualFold(m.mails[p.ID], x.contact.Mail)
@@ -149,7 +157,8 @@ func (m *rowMatcher) match(x *importRow, index int) {
 		want.Honorific = cmp.Or(x.person.Honorific, want.Honorific)
 		want.Order = cmp.Or(want.Order, x.person.Order) // the setup gives the first secretary none
 		if !m.HasHeld(chosen, post) {                   // an old list does not undo a transfer
-			want.Position, want.Unit = cmp.Or(x.person.Position, want.Position), cmp.Or(x.person.Unit, want.Unit)
+			want.Position = cmp.Or(x.person.Position, want.Position)
+			want.Unit = cmp.Or(x.person.Unit, want.Unit)
 		}
 		if want == known.Person() && x.contact == (roster.Contact{}) {
 			x.errorTranslationKey = "desk.paste_known"

@@ -63,7 +63,8 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 	}
 	rp.pushPanel(func() (any, bool) {
 		v := rp.roster()
-		entries, own := v.SuggestionEntries(list), isListCustomised(v, list)
+		entries := v.SuggestionEntries(list)
+		own := isListCustomised(v, list)
 		cards := make([]sortable.Row, len(entries))
 		for n, e := range entries {
 			cards[n] = sortable.Row{ID: e, Card: widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(n + 1)}, Title: e, ShowChevron: v.CanEditLists, Compact: true}}
@@ -72,7 +73,8 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 		return []any{len(entries), own, v.CanEditLists, rp.history.buttonsModel()}, true
 	}, func() fyne.CanvasObject {
 		v := rp.roster()
-		entries, own := v.SuggestionEntries(list), isListCustomised(v, list)
+		entries := v.SuggestionEntries(list)
+		own := isListCustomised(v, list)
 		objects := []fyne.CanvasObject{widget.NewText(suggestionListSummary(v, list), widget.StyleSecondary)}
 		if v.CanEditLists {
 			buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("lists.add"), widget.ButtonFilled, func() { rp.openAddSuggestionsForm(list) }).WithIcon(icons.Plus)}
@@ -129,12 +131,14 @@ func (rp *Pages) openAddSuggestionsForm(list roster.ListName) {
 	area := input.NewTextArea(i18n.T("lists.add"), i18n.T("lists.add_hint"), 6)
 	area.OnSubmitted = func(string) { f.Submit() }
 	area.OnCancelled = f.CloseAfterConfirmingUnsavedInput
-	f.TextArea, f.NonTextControlValues = area, func() any { return area.Text() }
+	f.TextArea = area
+	f.NonTextControlValues = func() any { return area.Text() }
 	f.Save = func() error {
 		known := rp.roster().SuggestionEntries(list)
 		var added []string
 		for e := range strings.FieldsFuncSeq(area.Text(), func(r rune) bool { return r == '\n' || r == ';' }) {
-			if e = strings.TrimSpace(e); e != "" && !slices.Contains(known, e) && !slices.Contains(added, e) {
+			e = strings.TrimSpace(e)
+			if e != "" && !slices.Contains(known, e) && !slices.Contains(added, e) {
 				added = append(added, e)
 			}
 		}

@@ -45,7 +45,8 @@ func (l *lostDevicePage) buildDeviceCards(name string) (out []fyne.CanvasObject)
 	for _, d := range l.devices.Value.Devices {
 		out = append(out, l.buildDeviceCard(name, d))
 	}
-	if out = append(out, l.devices.Status()...); len(out) == 0 {
+	out = append(out, l.devices.Status()...)
+	if len(out) == 0 {
 		out = append(out, widget.NewText(i18n.T("lost.none"), widget.StyleSecondary))
 	}
 	return out

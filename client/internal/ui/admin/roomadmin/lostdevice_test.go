@@ -30,7 +30,8 @@ func TestLostDeviceIsReported(t *testing.T) {
 		b.PressButton(i18n.T("lost.report"))
 		b.Fake.PersonDevices[1].Wipe = protocol.WipeModeAll
 		b.Fake.PendingCallbacks[0](nil)
-		if b.AssertCalls("DELETE /v1/people/ha/devices/c"); len(b.Fake.RequestsTo(protocol.ListPersonDevices)) != 2 {
+		b.AssertCalls("DELETE /v1/people/ha/devices/c")
+		if len(b.Fake.RequestsTo(protocol.ListPersonDevices)) != 2 {
 			t.Error("the list was not reloaded")
 		}
 		b.TapCard("Máy tính bảng 12")

@@ -67,10 +67,12 @@ func (rp *Pages) handoutButtons(send func(output func(name string, pdf []byte, d
 // saving the slips with the new PINs.
 func (rp *Pages) resetPINs(people []meeting.PersonID) {
 	at := admin.BulkPINChangeProgress{TotalCount: len(people)}
-	saved, failed := false, error(nil)
+	saved := false
+	failed := error(nil)
 	send := func(output func(name string, pdf []byte, done func(error))) {
 		output(i18n.T("pins.file"), at.HandoutPDF, rp.host.Lifecycle.MainThreadCallback(func(err error) {
-			saved, failed = saved || err == nil, err
+			saved = saved || err == nil
+			failed = err
 			rp.host.Stack.Refresh()
 		}))
 	}

@@ -83,7 +83,8 @@ func TestResetPIN(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		showRoster(b)
 		b.TapCard("Lê Thu Hà")
-		if b.TapCard(i18n.T("desk.new_pin")); len(b.Fake.RecordedCalls) > 0 {
+		b.TapCard(i18n.T("desk.new_pin"))
+		if len(b.Fake.RecordedCalls) > 0 {
 			t.Fatal("the PIN was replaced without a confirmation")
 		}
 		b.PressButton(i18n.T("pins.give"))
@@ -117,7 +118,8 @@ func TestPINSlipsPrintDirectly(t *testing.T) {
 		b.UI.resetPINs([]meeting.PersonID{"ha"})
 		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{DoneCount: 1, TotalCount: 1, Finished: true, HandoutPDF: []byte("%PDF")})
 		b.PressButton(i18n.T("pins.print"))
-		if b.Host.Stack.HandleEscape(); printed != "%PDF" || b.Host.Stack.Depth() != 0 {
+		b.Host.Stack.HandleEscape()
+		if printed != "%PDF" || b.Host.Stack.Depth() != 0 {
 			t.Errorf("printed %q; %d pages are open", printed, b.Host.Stack.Depth())
 		}
 	})

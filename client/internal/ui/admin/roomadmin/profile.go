@@ -84,7 +84,9 @@ func (x *personFields) contact() roster.Contact {
 // readValidValues returns the form's values. For each field with invalid input, it uses the value from base.
 func (x *personFields) readValidValues(base profile) profile {
 	p := x.readPerson(base.person.ID)
-	p.Name, p.Position, p.Unit = x.name.ValueOr(base.person.Name), x.position.ValueOr(base.person.Position), x.unit.ValueOr(base.person.Unit)
+	p.Name = x.name.ValueOr(base.person.Name)
+	p.Position = x.position.ValueOr(base.person.Position)
+	p.Unit = x.unit.ValueOr(base.person.Unit)
 	if x.sortOrder.ErrorText() != "" {
 		p.Order = base.person.Order
 	}

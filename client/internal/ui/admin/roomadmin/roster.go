@@ -48,7 +48,8 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 		return []any{p, rp.contactsByPerson[id], rp.roster().Locked[id], rp.homeRooms[id]}, ok
 	}, func() fyne.CanvasObject {
 		p, _ := rp.roster().Person(id)
-		contact, locked := rp.contactsByPerson[id], rp.roster().Locked[id]
+		contact := rp.contactsByPerson[id]
+		locked := rp.roster().Locked[id]
 		lock := deskui.LockButton(rp.host, p.Name, locked, func() {
 			rp.host.Send(protocol.LockAccount.With(protocol.AccountLock{On: !locked}, string(id)).Call, onResult(func() {}))
 		})
@@ -200,7 +201,8 @@ func (x *personFields) updateVisibility(contactsLoaded bool) (changed bool) {
 		x.rightsSection: x.kind() == roster.KindPerson, x.expirySection: x.kind() == roster.KindOutsider,
 		x.contactSection: x.kind() != roster.KindProjector && contactsLoaded,
 	} {
-		changed, section.Hidden = changed || section.Hidden == isShown, !isShown
+		changed = changed || section.Hidden == isShown
+		section.Hidden = !isShown
 	}
 	return changed
 }
@@ -235,7 +237,8 @@ func (rp *Pages) addToRoster() {
 	rp.suggestPeopleFromOtherRooms(x)
 	pin := x.form.AddPINInput(deskui.GeneratePIN())
 	x.form.Save = func() error {
-		p, code := x.readPerson(""), pin.Value()
+		p := x.readPerson("")
+		code := pin.Value()
 		if x.sortOrder.Value() == "" { // otherwise the person would come before the chairman
 			for _, other := range rp.roster().People {
 				p.Order = max(p.Order, min(other.Precedence+10, roster.MaxOrder))

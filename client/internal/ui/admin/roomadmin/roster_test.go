@@ -195,7 +195,8 @@ func TestOutsiderHasALastDayAndNoRoles(t *testing.T) { // [U15]
 			t.Error("an outsider is offered roles")
 		}
 		b.TextFieldAt(6).SetText("1/1/2040")
-		if b.PressButton(i18n.T("common.add")); !b.ShowsText(i18n.T("desk.outsider_until_far")) {
+		b.PressButton(i18n.T("common.add"))
+		if !b.ShowsText(i18n.T("desk.outsider_until_far")) {
 			t.Error("a distant last day is not refused")
 		}
 		b.TextFieldAt(6).SetText("30/11/2026")

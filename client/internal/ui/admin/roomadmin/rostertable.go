@@ -44,7 +44,8 @@ type profileEdit struct {
 func (rp *Pages) Roster() *section.View {
 	x := &rosterPage{Pages: rp}
 	x.view = rp.withHistory(section.NewTable(x.model, x.list, nil))
-	x.table, x.view.Actions = x.view.Register.Table, x.actions
+	x.table = x.view.Register.Table
+	x.view.Actions = x.actions
 	if rp.roster().CanEdit {
 		rp.fetchContacts(func(error) {}) // without them, the two columns stay empty and read-only
 	}
@@ -81,13 +82,19 @@ func (x *rosterPage) list() section.Listing {
 	for _, p := range v.People {
 		row := table.Row{ID: string(p.ID), Cells: x.cells(p, v.CanEdit)}
 		if v.Locked[p.ID] {
-			row.Cells[0].Text, row.Cells[0].Icon = i18n.JoinWithDots(p.Name, i18n.T("accounts.locked")), icons.Lock
+			row.Cells[0].Text = i18n.JoinWithDots(p.Name, i18n.T("accounts.locked"))
+			row.Cells[0].Icon = icons.Lock
 		}
 		l.Rows = append(l.Rows, row)
 	}
-	x.table.OnSelectionChanged, x.table.OnActivated, x.table.OnDelete, x.table.Menu = nil, nil, nil, nil
+	x.table.OnSelectionChanged = nil
+	x.table.OnActivated = nil
+	x.table.OnDelete = nil
+	x.table.Menu = nil
 	if v.CanEdit {
-		x.table.OnSelectionChanged, x.table.OnDelete, x.table.Menu = x.showSelectionActions, x.confirmRemoval, x.menu
+		x.table.OnSelectionChanged = x.showSelectionActions
+		x.table.OnDelete = x.confirmRemoval
+		x.table.Menu = x.menu
 		x.table.OnActivated = func(id string) { x.openPerson(meeting.PersonID(id)) }
 	}
 	return l
@@ -162,7 +169,8 @@ func lengthProblem(text string, maxRunes int) string {
 
 func setMail(p *profile, text string) string {
 	c, err := roster.Contact{Mail: text}.Normalize()
-	if p.contact.Mail = c.Mail; err != nil {
+	p.contact.Mail = c.Mail
+	if err != nil {
 		return i18n.T("emails.bad_mail")
 	}
 	return ""
@@ -170,7 +178,8 @@ func setMail(p *profile, text string) string {
 
 func setPhone(p *profile, text string) string {
 	c, err := roster.Contact{Phone: text}.Normalize()
-	if p.contact.Phone = c.Phone; err != nil {
+	p.contact.Phone = c.Phone
+	if err != nil {
 		return i18n.T("emails.bad_phone")
 	}
 	return ""
@@ -178,7 +187,8 @@ func setPhone(p *profile, text string) string {
 
 func setSortOrder(p *profile, text string) string {
 	n, err := strconv.Atoi(text)
-	if p.person.Order = n; text != "" && err != nil || n < 0 || n > roster.MaxOrder {
+	p.person.Order = n
+	if text != "" && err != nil || n < 0 || n > roster.MaxOrder {
 		return i18n.T("desk.order_bad")
 	}
 	return ""
@@ -241,7 +251,9 @@ func (x *rosterPage) showSelectionActions() {
 	}
 	var button *widget.Button
 	button = widget.NewButton(i18n.T("table.selected", i18n.FormatNumber(len(x.table.Selection()))), widget.ButtonTinted, func() {
-		if ids, c := x.table.Selection(), pane.CanvasOf(button); len(ids) > 0 && c != nil {
+		ids := x.table.Selection()
+		c := pane.CanvasOf(button)
+		if len(ids) > 0 && c != nil {
 			move := section.Action("roster.set_unit", icons.ListIndent, func() { x.chooseUnit(button, ids) })
 			widget.ShowMenu(c, append([]widget.MenuItem{move}, x.menu(ids)...)...)
 		}
@@ -286,7 +298,8 @@ func (x *rosterPage) confirmRemoval(rowIDs []string) {
 // remove removes people one at a time. It stops at the first refusal, and the remaining people stay selected.
 func (x *rosterPage) remove(people []meeting.PersonID) {
 	x.host.Send(protocol.RemovePerson.At(string(people[0])).Call, func(err error) {
-		if x.history.showRefusal(err); err == nil && len(people) > 1 {
+		x.history.showRefusal(err)
+		if err == nil && len(people) > 1 {
 			x.remove(people[1:])
 		} else if err == nil {
 			x.clearSelection()

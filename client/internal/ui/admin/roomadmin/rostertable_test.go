@@ -42,7 +42,8 @@ func TestRosterInlineEdits(t *testing.T) {
 		}
 		b.Fake.RecordedCalls = nil
 		edit(3, "not an address")
-		if b.AssertCalls(); !b.ShowsText(i18n.T("emails.bad_mail")) {
+		b.AssertCalls()
+		if !b.ShowsText(i18n.T("emails.bad_mail")) {
 			t.Error("an invalid address is not refused")
 		}
 		b.Host.Stack.Top().Undo()

@@ -47,13 +47,15 @@ func (r *undoHistory) isNextToUndo(s *undoStep) bool {
 }
 
 func (r *undoHistory) setNotice(message string, err error) {
-	r.footerMessage, r.lastErr = message, err
+	r.footerMessage = message
+	r.lastErr = err
 	r.latestMessageNumber++
 	seq := r.latestMessageNumber
 	time.AfterFunc(pane.NoticeDuration, func() {
 		r.host.Lifecycle.RunOnMainThread(func() {
 			if r.latestMessageNumber == seq {
-				r.footerMessage, r.lastErr = "", nil
+				r.footerMessage = ""
+				r.lastErr = nil
 				r.host.Refresh()
 			}
 		})
@@ -137,11 +139,14 @@ func (r *undoHistory) banners() (out []fyne.CanvasObject) {
 	if r.footerMessage == "" {
 		return out
 	}
-	action, do := "", func() {}
+	action := ""
+	do := func() {}
 	if n := len(r.undoStack); n > 0 && r.footerMessage == r.undoStack[n-1].description {
-		action, do = i18n.T("common.undo"), r.undo
+		action = i18n.T("common.undo")
+		do = r.undo
 	} else if n := len(r.redoStack); n > 0 && r.footerMessage == i18n.T("desk.undone", r.redoStack[n-1].description) {
-		action, do = i18n.T("common.redo"), r.redo
+		action = i18n.T("common.redo")
+		do = r.redo
 	}
 	kind := widget.BannerSuccess
 	if r.lastErr != nil { // undo failed, so the message is a warning
@@ -152,7 +157,8 @@ func (r *undoHistory) banners() (out []fyne.CanvasObject) {
 
 // withHistory adds the banners and the shortcuts of the room's undo history to a view.
 func (rp *Pages) withHistory(view *section.View) *section.View {
-	view.Undo, view.Redo = rp.history.undo, rp.history.redo
+	view.Undo = rp.history.undo
+	view.Redo = rp.history.redo
 	return view.WithNotices(rp.history.footerModel, rp.history.banners)
 }
 
@@ -161,7 +167,8 @@ func (rp *Pages) pushPanel(model func() (any, bool), build func() fyne.CanvasObj
 	var current any
 	view := rp.withHistory(&section.View{Tab: pane.NewTab(func() any { return current }, build)})
 	refresh := func() (exists bool) {
-		if current, exists = model(); exists {
+		current, exists = model()
+		if exists {
 			view.Refresh()
 		}
 		return exists

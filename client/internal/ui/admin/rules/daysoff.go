@@ -41,7 +41,8 @@ func (rp *Pages) listDaysOff() section.Listing {
 	l := section.Listing{Columns: []table.Column{section.Column("days_off.year_column", 80, 0), section.Whole("days_off.off", 220, 2),
 		section.Whole("days_off.worked", 160, 1), section.Whole("days_off.source", 220, 2)}}
 	for _, y := range rp.service.Rules().DaysOffByYear {
-		year, source := strconv.Itoa(y.Year), table.Cell{Text: y.OfficialNotice}
+		year := strconv.Itoa(y.Year)
+		source := table.Cell{Text: y.OfficialNotice}
 		if !y.DaysOffKnown {
 			source = table.Cell{Text: i18n.T("days_off.unknown"), Icon: icons.TriangleAlert, Color: theme.NoticeColor}
 		} else if !y.DaysOffEntered {
@@ -118,15 +119,18 @@ func formatDays(days []string) string {
 		if err != nil {
 			return strings.Join(days, ", ")
 		}
-		last, n := first, 1
+		last := first
+		n := 1
 		for i+n < len(days) && days[i+n] == last.AddDate(0, 0, 1).Format(time.DateOnly) {
-			last, n = last.AddDate(0, 0, 1), n+1
+			last = last.AddDate(0, 0, 1)
+			n = n + 1
 		}
 		span := datefmt.DayAndMonth(first)
 		if n > 1 {
 			span += " - " + datefmt.DayAndMonth(last)
 		}
-		spans, i = append(spans, span), i+n
+		spans = append(spans, span)
+		i = i + n
 	}
 	return strings.Join(spans, ", ")
 }
@@ -140,7 +144,8 @@ var dayRangePattern = sync.OnceValue(func() *regexp.Regexp {
 // parseDays parses a list of days in the format of formatDays.
 func parseDays(s string, year int) (days []string, ok bool) {
 	for _, part := range strings.FieldsFunc(s, func(r rune) bool { return r == ',' || r == ';' }) {
-		if part = strings.TrimSpace(part); part == "" {
+		part = strings.TrimSpace(part)
+		if part == "" {
 			continue
 		}
 		m := dayRangePattern().FindStringSubmatch(part)

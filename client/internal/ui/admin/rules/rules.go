@@ -62,7 +62,8 @@ func (rp *Pages) allRules() (byID map[string]admin.RuleRow, ids []string) {
 	byID = map[string]admin.RuleRow{}
 	for i, r := range slices.Concat(v.CustomRules, v.BuiltInRules) {
 		id := cmp.Or(string(r.Rule.ID), "built-in "+strconv.Itoa(i-len(v.CustomRules)))
-		byID[id], ids = r, append(ids, id)
+		byID[id] = r
+		ids = append(ids, id)
 	}
 	return byID, ids
 }
@@ -72,7 +73,8 @@ func (rp *Pages) listRules() section.Listing {
 		section.Filter("audit.topic", 250, 0)}}
 	byID, ids := rp.allRules()
 	for _, id := range ids {
-		r, origin := byID[id], table.ChipCell(i18n.T("rules.own"), widget.ChipPositive)
+		r := byID[id]
+		origin := table.ChipCell(i18n.T("rules.own"), widget.ChipPositive)
 		if r.Rule.ID == "" {
 			origin = table.Cell{Text: i18n.T("rules.built"), Color: theme.SecondaryTextColor}
 		}
@@ -141,14 +143,18 @@ func addVoteFractionField(f *form.Form, label string, presets []roster.Fraction,
 	at := slices.Index(presets, value)
 	num, den := "", ""
 	if at < 0 {
-		at, num, den = len(presets), strconv.Itoa(value.Num), strconv.Itoa(value.Den)
+		at = len(presets)
+		num = strconv.Itoa(value.Num)
+		den = strconv.Itoa(value.Den)
 	}
 	x.presetOptions = form.NewOptionGroup(false, append(names, i18n.T("rules.other_share")), at)
-	x.numerator, x.denominator = f.AddInput(i18n.T("rules.num"), "1", num, false, 4), f.AddInput(i18n.T("rules.den"), "2", den, false, 4)
+	x.numerator = f.AddInput(i18n.T("rules.num"), "1", num, false, 4)
+	x.denominator = f.AddInput(i18n.T("rules.den"), "2", den, false, 4)
 	x.moreThanOrAtLeast = form.NewOptionGroup(false, []string{i18n.T("rules.more"), i18n.T("rules.least")}, map[bool]int{true: 0, false: 1}[value.More])
 	x.customSection = widget.Column(theme.Gap, form.NewFieldPair(x.numerator.Field, x.denominator.Field), x.moreThanOrAtLeast.Object(i18n.T("rules.strict")))
 	x.customSection.Hidden = at < len(presets)
-	x.numerator.Field.OnChanged, x.denominator.Field.OnChanged = func(string) { onChanged() }, func(string) { onChanged() }
+	x.numerator.Field.OnChanged = func(string) { onChanged() }
+	x.denominator.Field.OnChanged = func(string) { onChanged() }
 	x.moreThanOrAtLeast.OnChange = onChanged
 	x.presetOptions.OnChange = func() {
 		x.customSection.Hidden = x.presetOptions.SelectedIndex() < len(presets)
@@ -239,12 +245,17 @@ func (x *ruleFields) objects() []fyne.CanvasObject {
 // readRule returns the form's values, or the invalid field and its error message.
 func (x *ruleFields) readRule(old roster.Rule) (r roster.Rule, invalidField *form.Input, message string) {
 	r = old
-	r.Name, r.Source, r.Date = x.name.Value(), x.legalSource.Value(), ""
+	r.Name = x.name.Value()
+	r.Source = x.legalSource.Value()
+	r.Date = ""
 	if day, ok := form.ParseDate(x.date.Value(), x.form.Now()); ok {
 		r.Date = day.AtMinuteOfDay(0).Format(time.DateOnly)
 	}
-	r.Base, r.Tie, r.StandIns = voteCountingBases[max(0, x.countingBase.SelectedIndex())], tieRules[max(0, x.tieRule.SelectedIndex())], x.standInRule.SelectedIndex() >= 0
-	r.RecusedLeaveBase, r.SilenceIsConsent = x.recusalRule.SelectedIndex() >= 0, x.silenceRule.SelectedIndex() >= 0
+	r.Base = voteCountingBases[max(0, x.countingBase.SelectedIndex())]
+	r.Tie = tieRules[max(0, x.tieRule.SelectedIndex())]
+	r.StandIns = x.standInRule.SelectedIndex() >= 0
+	r.RecusedLeaveBase = x.recusalRule.SelectedIndex() >= 0
+	r.SilenceIsConsent = x.silenceRule.SelectedIndex() >= 0
 	var ok bool
 	if r.Need, ok = x.fractionToPass.readFraction(); !ok {
 		return r, x.fractionToPass.numerator, i18n.T("rules.share_bad")

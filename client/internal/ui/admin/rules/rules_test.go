@@ -16,7 +16,12 @@ import (
 // sampleRules returns one committee rule and the built-in rules.
 func sampleRules() admin.RulesView {
 	r := defaultRule()
-	r.ID, r.Version, r.Name, r.Source, r.Date, r.StandIns = "r-1", 2, "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam", "Quyết định số 12/2026/QĐ-UBND", "2026-09-05", true
+	r.ID = "r-1"
+	r.Version = 2
+	r.Name = "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam"
+	r.Source = "Quyết định số 12/2026/QĐ-UBND"
+	r.Date = "2026-09-05"
+	r.StandIns = true
 	off := workday.Calendar{2028: {OfficialNotice: "Thông báo số 12/TB-BNV", DatesOff: []string{"2028-01-25", "2028-01-26", "2028-01-27", "2028-04-04"}, ExtraWorkingDates: []string{"2028-02-05"}}}
 	v := admin.RulesView{CanEdit: true, CustomRules: []admin.RuleRow{admin.RuleRowOf(r)}, DaysOffByYear: []admin.YearDaysOffRow{
 		{Year: 2027, HolidaySchedule: off.ScheduleFor(2027), DaysOffKnown: true}, {Year: 2028, HolidaySchedule: off[2028], DaysOffEntered: true, DaysOffKnown: true}, {Year: 2029, HolidaySchedule: off.ScheduleFor(2029)}}}
@@ -102,7 +107,8 @@ func TestOnlyAnOwnRuleCanBeRemoved(t *testing.T) {
 	f := fakeWithRules()
 	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
 		b.UI.Open()
-		if b.UI.openRule("built-in 0"); slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("rules.remove")) {
+		b.UI.openRule("built-in 0")
+		if slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("rules.remove")) {
 			t.Error("a built-in rule can be removed")
 		}
 		b.Host.Back()

@@ -54,7 +54,8 @@ func (g Group) buttons() []widget.MenuItem {
 }
 
 func (g Group) buildHeading() fyne.CanvasObject {
-	heading, buttons := widget.NewText(i18n.T(g.TitleKey), widget.StyleCardTitle), []fyne.CanvasObject{}
+	heading := widget.NewText(i18n.T(g.TitleKey), widget.StyleCardTitle)
+	buttons := []fyne.CanvasObject{}
 	for _, item := range g.buttons() {
 		b := widget.NewButton(item.Label, widget.ButtonTinted, item.Run).WithIcon(item.Icon)
 		b.SetEnabled(item.Run != nil)

@@ -56,7 +56,8 @@ func (v *View) RefreshHeader(target *pane.Component, h widget.PageHeader) bool {
 		a = v.Actions()
 	}
 	if h.IsCompact && a.Next.Label != "" { // a phone has room for one button
-		a.Buttons, a.Menu = nil, slices.Concat(a.Buttons, a.Menu)
+		a.Menu = slices.Concat(a.Buttons, a.Menu)
+		a.Buttons = nil
 	}
 	buttons := append(slices.Clip(a.Buttons), a.Next)
 	model := []any{fmt.Sprintf("%p", v), h.Title, h.Tabs, h.SelectedTab, h.IsCompact, h.OnBack != nil}
@@ -66,7 +67,8 @@ func (v *View) RefreshHeader(target *pane.Component, h widget.PageHeader) bool {
 	return target.RebuildIfChanged(model, func() fyne.CanvasObject {
 		for i, item := range buttons {
 			b := widget.NewButton(item.Label, widget.ButtonTinted, v.afterCommit(item.Run)).WithIcon(item.Icon)
-			if b.SetEnabled(item.Run != nil); i == len(buttons)-1 {
+			b.SetEnabled(item.Run != nil)
+			if i == len(buttons)-1 {
 				b.SetKind(widget.ButtonFilled)
 			}
 			if item.Label != "" {
@@ -179,13 +181,15 @@ func (l Listing) Inline(open func(id string)) fyne.CanvasObject {
 // NewTable returns a view with a table.Register, which is filled again whenever model changes. open gets the ID of a
 // pressed row, and may be nil.
 func NewTable(model func() any, list func() Listing, open func(id string)) *View {
-	register, notes := table.NewRegister(), pane.NewComponent()
+	register := table.NewRegister()
+	notes := pane.NewComponent()
 	register.Table.OnActivated = open
 	object := widget.NewTopMiddleBottomLayout(nil, register.Object(), notes.Object())
 	inline := func() fyne.CanvasObject { return list().Inline(open) }
 	return &View{Register: register, model: model, buildInline: inline, Tab: body{object, notes, model, func() fyne.CanvasObject {
 		l := list()
-		if register.Empty = nil; l.Empty != nil {
+		register.Empty = nil
+		if l.Empty != nil {
 			register.Empty = func() fyne.CanvasObject { return l.Empty }
 		}
 		register.Set(l.Columns, l.Rows)
@@ -198,7 +202,8 @@ func NewTable(model func() any, list func() Listing, open func(id string)) *View
 func NewRemoteTable[T any](r *pane.Remote[T], list func() Listing, open func(id string)) *View {
 	return NewTable(func() any { return r.Revision }, func() Listing {
 		l := list()
-		if l.Notes = append(l.Notes, r.Notices()...); !r.IsLoaded {
+		l.Notes = append(l.Notes, r.Notices()...)
+		if !r.IsLoaded {
 			l.Empty = nil
 		}
 		return l

@@ -29,12 +29,16 @@ type Status struct {
 func StatusList(rows ...Status) fyne.CanvasObject {
 	column := widget.Column(0)
 	for i, r := range rows {
-		icon, color, kind := icons.TriangleAlert, theme.NoticeColor, widget.ButtonTinted
+		icon := icons.TriangleAlert
+		color := theme.NoticeColor
+		kind := widget.ButtonTinted
 		switch r.Severity {
 		case Failed:
 			color = theme.NegativeColor
 		case Good:
-			icon, color, kind = icons.CircleCheck, theme.PositiveColor, widget.ButtonPlain
+			icon = icons.CircleCheck
+			color = theme.PositiveColor
+			kind = widget.ButtonPlain
 		}
 		line := widget.Row(theme.Gap, 1, widget.NewIcon(icon, color, theme.IconSize), widget.Column(0, widget.NewText(r.Title, widget.StyleBody), Note(r.Detail)))
 		if r.Run != nil {

@@ -132,7 +132,8 @@ func (p *page) accountSection() []fyne.CanvasObject {
 
 func (p *page) showRecoveryCodes(reply protocol.Security, _ error) {
 	codes := strings.Join(reply.RecoveryCodes, "\n")
-	if p.settings.Value.RecoveryCodes = nil; codes == "" {
+	p.settings.Value.RecoveryCodes = nil
+	if codes == "" {
 		return
 	}
 	footer := section.Row(widget.NewButton(i18n.T("signin.recovery_codes_saved"), widget.ButtonFilled, p.host.Back), section.Button("integrations.copy", icons.Copy, func() { input.CopyText(codes) }))
@@ -155,7 +156,8 @@ func (p *page) listDevices() section.Listing {
 		state := table.Cell{Text: i18n.T("security.approve"), Icon: icons.Check, Color: theme.AccentColor, OnPress: func() { p.send(protocol.ApproveDevice.At(d.ID)) }}
 		refuse := table.Cell{Text: i18n.T("security.reject"), Color: theme.AccentColor, OnPress: remove}
 		if d.Approved {
-			state, refuse.Text = table.ChipCell(i18n.T("security.approved"), widget.ChipPositive), i18n.T("security.withdraw")
+			state = table.ChipCell(i18n.T("security.approved"), widget.ChipPositive)
+			refuse.Text = i18n.T("security.withdraw")
 			refuse.OnPress = func() {
 				p.confirm(i18n.JoinWithDots(d.Code, person.Name), i18n.T("security.withdraw_help"), refuse.Text, remove)
 			}

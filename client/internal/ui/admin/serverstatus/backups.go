@@ -78,7 +78,8 @@ func DescribeLastBackup(last time.Time) string {
 }
 
 func (b *Backups) build() []fyne.CanvasObject {
-	objects, state := b.state.Status(), b.state.Value
+	objects := b.state.Status()
+	state := b.state.Value
 	if rows := b.statusRows(); len(rows) > 0 {
 		objects = append(objects, section.StatusList(rows...))
 	}
@@ -135,7 +136,9 @@ func (b *Backups) lastResult() section.Status {
 	case state.Running:
 		out.Title = i18n.T("backups.running")
 	case state.Problem != "":
-		out.Severity, out.Title, out.Detail = section.Failed, i18n.Join(" ", i18n.T(agenda.BackupMessageKey(state.Problem)), out.Title), i18n.T("backups.problem_help")
+		out.Severity = section.Failed
+		out.Title = i18n.Join(" ", i18n.T(agenda.BackupMessageKey(state.Problem)), out.Title)
+		out.Detail = i18n.T("backups.problem_help")
 	case b.wasStarted:
 		out.Title = i18n.T("backups.done") + " " + out.Title
 	case state.Last.IsZero():
@@ -146,7 +149,8 @@ func (b *Backups) lastResult() section.Status {
 
 // OpenRecoverySheet opens the panel that prints the sheet, and then takes the confirmation that it is stored.
 func (b *Backups) OpenRecoverySheet() {
-	h, f := b.Host, form.New(b.Host, "recovery-sheet")
+	h := b.Host
+	f := form.New(b.Host, "recovery-sheet")
 	code := f.AddPasswordInput(i18n.T("recovery.code"), "", protocol.MaxRecoveryCode) // a part of the key must not be kept as a draft
 	f.Save = func() error {
 		done := f.BeginRequest(nil)

@@ -12,7 +12,8 @@ import (
 
 func showBackups(b harness) {
 	at := desktest.SampleMeetingStartTime
-	b.Host.Save, b.Fake.Backups = b.Fake.Save, protocol.Backups{Folder: "/srv/sao-luu", SameDisk: true, Last: at, Backups: []protocol.Backup{{Name: "room/1.json", Created: at}}}
+	b.Host.Save = b.Fake.Save
+	b.Fake.Backups = protocol.Backups{Folder: "/srv/sao-luu", SameDisk: true, Last: at, Backups: []protocol.Backup{{Name: "room/1.json", Created: at}}}
 	(&Backups{Host: b.Host, HasUnstoredKey: func() bool { return true }}).View().Push(b.Host, i18n.T("backups.title"))
 }
 
@@ -25,13 +26,16 @@ func TestBackUpNowPollsUntilTheResult(t *testing.T) {
 			b.Fake.PendingCallbacks[0](nil)
 			b.PressButton(i18n.T("backups.start")) // disabled
 			b.AssertCalls("POST /v1/backups")
-			if desktest.AdvanceTime(2 * backupPollInterval); !b.ShowsText(i18n.T("backups.running")) {
+			desktest.AdvanceTime(2 * backupPollInterval)
+			if !b.ShowsText(i18n.T("backups.running")) {
 				t.Error("the progress is not shown")
 			}
-			b.Fake.Backups.Running, b.Fake.Backups.Problem = false, problem
+			b.Fake.Backups.Running = false
+			b.Fake.Backups.Problem = problem
 			desktest.AdvanceTime(2 * backupPollInterval)
 			requests := len(b.Fake.Requests)
-			if desktest.AdvanceTime(2 * backupPollInterval); !b.ShowsText(i18n.T(want)) || len(b.Fake.Requests) != requests {
+			desktest.AdvanceTime(2 * backupPollInterval)
+			if !b.ShowsText(i18n.T(want)) || len(b.Fake.Requests) != requests {
 				t.Errorf("%s is not shown, or the polling goes on", want)
 			}
 		})
@@ -45,16 +49,19 @@ func TestRecoverySheetIsSavedAndConfirmed(t *testing.T) {
 		if len(b.Fake.RequestsTo(protocol.GetRecoverySheet)) > 0 {
 			t.Error("the key is fetched before the user asks for it")
 		}
-		if b.PressButton(i18n.T("backups.save_sheet")); !strings.Contains(b.Fake.SavedFile, "/v1/recovery-sheet") {
+		b.PressButton(i18n.T("backups.save_sheet"))
+		if !strings.Contains(b.Fake.SavedFile, "/v1/recovery-sheet") {
 			t.Errorf("saved %q", b.Fake.SavedFile)
 		}
 		b.TextFieldAt(0).SetText("Q7K2MA")
 		b.PressButton(i18n.T("recovery.confirm"))
-		if b.Fake.PendingCallbacks[0](device.NewError(protocol.CodeInvalid)); !b.ShowsText(i18n.T("recovery.wrong")) {
+		b.Fake.PendingCallbacks[0](device.NewError(protocol.CodeInvalid))
+		if !b.ShowsText(i18n.T("recovery.wrong")) {
 			t.Error("a wrong code is not explained")
 		}
 		b.PressButton(i18n.T("recovery.confirm"))
-		if b.Fake.PendingCallbacks[1](nil); b.Host.Stack.Depth() != 1 || b.Fake.RecordedCalls[1] != "POST /v1/recovery-sheet/confirmation {Code:Q7K2MA}" {
+		b.Fake.PendingCallbacks[1](nil)
+		if b.Host.Stack.Depth() != 1 || b.Fake.RecordedCalls[1] != "POST /v1/recovery-sheet/confirmation {Code:Q7K2MA}" {
 			t.Errorf("calls = %q, or the panel stays open", b.Fake.RecordedCalls)
 		}
 	})

@@ -215,7 +215,8 @@ func (s *deviceList) deviceButtons(d protocol.DeviceState, name string) []fyne.C
 	if d.HomeRoom != "" {
 		return []fyne.CanvasObject{widget.NewText(i18n.T("desk.ask_home_room", d.HomeRoom), widget.StyleSecondary)}
 	}
-	h, title := s.host, deviceName(d)
+	h := s.host
+	title := deviceName(d)
 	var out []fyne.CanvasObject
 	if d.Wipe == "" {
 		out = append(out, section.Row(widget.NewButton(i18n.T("server_status.sign_out"), widget.ButtonTinted, func() {

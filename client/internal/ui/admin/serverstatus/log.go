@@ -16,7 +16,8 @@ import (
 
 // Log returns the server's warnings and errors exactly as they were logged. It is meant for technical staff.
 func Log(h *pane.Host) *section.View {
-	log, isCopied := &pane.Remote[protocol.ServerLog]{}, false
+	log := &pane.Remote[protocol.ServerLog]{}
+	isCopied := false
 	log.Load(h, protocol.GetServerLog.At(), nil)
 	view := section.NewRemoteTable(log, func() section.Listing { return listLog(log.Value) }, nil)
 	copyLog := func() {

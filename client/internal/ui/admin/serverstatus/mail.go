@@ -61,14 +61,16 @@ func (p *mailPage) actions() (a section.Actions) {
 		a.Buttons = []widget.MenuItem{section.Action("mail.edit", icons.Pencil, p.openSettingsForm)}
 		a.Menu = []widget.MenuItem{section.Action("mail.turn_off", icons.Trash2, p.confirmTurningOff)}
 	}
-	if a.Next = section.Action("mail.test", icons.Send, p.openTestForm); p.test.IsPending() {
+	a.Next = section.Action("mail.test", icons.Send, p.openTestForm)
+	if p.test.IsPending() {
 		a.Next.Run = nil
 	}
 	return a
 }
 
 func (p *mailPage) build() []fyne.CanvasObject {
-	objects, now := p.settings.Status(), p.settings.Value
+	objects := p.settings.Status()
+	now := p.settings.Value
 	switch {
 	case !p.settings.IsLoaded:
 		return objects
@@ -155,7 +157,8 @@ func (p *mailPage) openTestForm() {
 }
 
 func (p *mailPage) openSettingsForm() {
-	old, f := p.settings.Value, form.New(p.host, "mail-settings")
+	old := p.settings.Value
+	f := form.New(p.host, "mail-settings")
 	host := f.AddInput(i18n.T("mail.host"), i18n.T("common.example", "smtp.hailam.gov.vn"), old.Host, true, maxHostName)
 	port := f.AddInput(i18n.T("mail.port"), "", strconv.Itoa(cmp.Or(old.Port, submissionPort)), true, 5)
 	from := addAddressInput(f, i18n.T("mail.from"), old.From)

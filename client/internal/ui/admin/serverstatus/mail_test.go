@@ -57,7 +57,8 @@ func TestSetUpMailServer(t *testing.T) {
 		b.PressButton(i18n.T("mail.test"))
 		b.TextFieldAt(0).SetText("an@example.vn")
 		b.PressButton(i18n.T("mail.test"))
-		if r.PendingCallbacks[2](nil); !b.ShowsText(i18n.T("mail.test_sent", "an@example.vn")) {
+		r.PendingCallbacks[2](nil)
+		if !b.ShowsText(i18n.T("mail.test_sent", "an@example.vn")) {
 			t.Error("the result of the test is not shown")
 		}
 	})
@@ -85,7 +86,8 @@ func TestFixedMailSettingsCanOnlyBeTested(t *testing.T) {
 	r.Mail = protocol.MailSettings{Host: "mail.hailam.gov.vn", Port: 25, Fixed: true}
 	suite.RunWithFake(t, r, desktest.PortraitWindowSize, func(b harness) {
 		showMail(b)
-		if labels := desktest.ButtonLabels(b.Canvas); slices.Contains(labels, i18n.T("mail.edit")) || !slices.Contains(labels, i18n.T("mail.test")) {
+		labels := desktest.ButtonLabels(b.Canvas)
+		if slices.Contains(labels, i18n.T("mail.edit")) || !slices.Contains(labels, i18n.T("mail.test")) {
 			t.Errorf("buttons: %q", labels)
 		}
 	})
@@ -106,7 +108,8 @@ func TestMailPageSaysWhyEmailsWait(t *testing.T) {
 	r := fakeWithHealthyServer()
 	r.Mail = protocol.MailSettings{Host: "mail.hailam.gov.vn", Port: 25, Failure: protocol.MailNoServer}
 	suite.RunWithFake(t, r, desktest.PortraitWindowSize, func(b harness) {
-		if showMail(b); !b.ShowsText(i18n.T("mail.waiting") + " " + i18n.T("mail.failure.no_server")) {
+		showMail(b)
+		if !b.ShowsText(i18n.T("mail.waiting") + " " + i18n.T("mail.failure.no_server")) {
 			t.Error("the failure is not shown")
 		}
 	})

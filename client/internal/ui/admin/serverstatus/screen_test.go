@@ -16,7 +16,10 @@ func fakeWithProblems() *desktest.Fake {
 	r := desktest.NewFake(desktest.DraftMeetingView())
 	at := time.Date(2026, 12, 18, 0, 41, 0, 0, time.UTC)
 	device := func(id, person, name string, d protocol.DeviceState) protocol.DeviceState {
-		d.ID, d.Person, d.Device, d.Since = id, person, protocol.Device{ID: "device-" + id, Name: name}, at.Add(-50*time.Hour)
+		d.ID = id
+		d.Person = person
+		d.Device = protocol.Device{ID: "device-" + id, Name: name}
+		d.Since = at.Add(-50 * time.Hour)
 		return d
 	}
 	r.RoomDevices = protocol.AllDevices{Program: "phonghop-server 1.2", Devices: []protocol.DeviceState{
@@ -73,7 +76,8 @@ func TestSignOutDevice(t *testing.T) {
 		b.PressButton(i18n.T("signin.sign_out"))
 		r.RoomDevices.Devices = slices.DeleteFunc(slices.Clone(r.RoomDevices.Devices), func(d protocol.DeviceState) bool { return d.ID == "c" })
 		r.PendingCallbacks[0](nil)
-		if b.AssertCalls("DELETE /v1/people/ha/devices/c/sign-in"); len(r.RequestsTo(protocol.ListDevices)) != 2 {
+		b.AssertCalls("DELETE /v1/people/ha/devices/c/sign-in")
+		if len(r.RequestsTo(protocol.ListDevices)) != 2 {
 			t.Error("the list was not reloaded")
 		}
 		if b.ShowsText("Máy tính bảng 12") {
@@ -83,7 +87,8 @@ func TestSignOutDevice(t *testing.T) {
 		b.PressButton(i18n.T("server_status.lose"))
 		b.PressButton(i18n.T("lost.report"))
 		r.PendingCallbacks[1](device.NewError("storage_full"))
-		if b.AssertCalls("DELETE /v1/people/ha/devices/c/sign-in", "DELETE /v1/people/hung/devices/e"); !b.ShowsText(i18n.Refusal("storage_full")) {
+		b.AssertCalls("DELETE /v1/people/ha/devices/c/sign-in", "DELETE /v1/people/hung/devices/e")
+		if !b.ShowsText(i18n.Refusal("storage_full")) {
 			t.Error("the refusal is not shown")
 		}
 	})

@@ -20,7 +20,8 @@ const timestampServerID = "timestamp-server"
 func timestampServerRow(address string) table.Row {
 	detail := ""
 	if address == "" {
-		address, detail = i18n.T("trust.timestamps_unset"), i18n.T("trust.timestamps_none")
+		address = i18n.T("trust.timestamps_unset")
+		detail = i18n.T("trust.timestamps_none")
 	}
 	return table.Row{ID: timestampServerID, Cells: []table.Cell{{Text: address}, {Text: i18n.T("trust.timestamps")}, {Text: detail}, {}}}
 }
@@ -31,7 +32,8 @@ func (p *trustPage) timestampNotes() []fyne.CanvasObject {
 	kind := widget.BannerError
 	switch test := p.timestampTest; {
 	case test.Trusted:
-		kind, text = widget.BannerSuccess, i18n.T("trust.timestamps_work", test.Authority, display.FormatDateTime(test.At))
+		kind = widget.BannerSuccess
+		text = i18n.T("trust.timestamps_work", test.Authority, display.FormatDateTime(test.At))
 	case test.Error != "":
 		text = i18n.T("trust.timestamps_failed", p.trust.Value.TimestampServer, test.Error)
 	case !test.At.IsZero():
@@ -56,7 +58,9 @@ func (p *trustPage) openTimestampForm() {
 		done := f.BeginRequest(func() { p.trust.Reload() })
 		pane.Fetch(p.host, protocol.SetTimestampServer.With(protocol.TimestampServer{URL: address.Value()}),
 			func(status protocol.TimestampServerStatus, err error) {
-				p.timestampTest, p.wasSaved, p.changeErr = status, false, nil
+				p.timestampTest = status
+				p.wasSaved = false
+				p.changeErr = nil
 				done(err)
 			})
 		return nil

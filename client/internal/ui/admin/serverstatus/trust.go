@@ -60,9 +60,11 @@ func (p *trustPage) list() section.Listing {
 		l.Empty = widget.EmptyState(icons.ShieldCheck, i18n.T("trust.no_certificates"), i18n.T("trust.help"), nil)
 	}
 	for _, e := range p.trust.Value.Entries {
-		kind, overdue := i18n.T("trust.certificates"), i18n.T("trust.expired")
+		kind := i18n.T("trust.certificates")
+		overdue := i18n.T("trust.expired")
 		if e.Kind == protocol.TrustRevocationList {
-			kind, overdue = i18n.T("trust.lists"), i18n.T("trust.outdated")
+			kind = i18n.T("trust.lists")
+			overdue = i18n.T("trust.outdated")
 		}
 		if e.ValidUntil.IsZero() || !e.ValidUntil.Before(p.host.Now()) {
 			overdue = ""
@@ -95,7 +97,8 @@ var rejectionKeys = map[string]string{
 }
 
 func trustErrorText(err error) string {
-	if refusal, ok := errors.AsType[*session.Error](err); ok && refusal.Code == protocol.CodeInvalid && rejectionKeys[refusal.Detail] != "" {
+	refusal, ok := errors.AsType[*session.Error](err)
+	if ok && refusal.Code == protocol.CodeInvalid && rejectionKeys[refusal.Detail] != "" {
 		return i18n.T(rejectionKeys[refusal.Detail])
 	}
 	if device.ErrorCode(err) == protocol.CodeTooLarge {
@@ -121,9 +124,11 @@ func (p *trustPage) openEntry(id string) {
 	h := p.host
 	h.PushPanel(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(e.Name, widget.StyleHeading), widget.NewText(entrySummary(e), widget.StyleBody)}
-		title, effect := i18n.T("trust.lists"), i18n.T("trust.remove_list_help")
+		title := i18n.T("trust.lists")
+		effect := i18n.T("trust.remove_list_help")
 		if e.Kind == protocol.TrustCertificate {
-			title, effect = i18n.T("trust.certificates"), i18n.T("trust.remove_certificate_help")
+			title = i18n.T("trust.certificates")
+			effect = i18n.T("trust.remove_certificate_help")
 			objects = append(objects, widget.NewText(i18n.T("trust.issuer", e.Issuer), widget.StyleBody),
 				widget.NewText(i18n.T("trust.fingerprint"), widget.StyleSecondary), widget.NewText(deskui.FormatFingerprint(e.ID), widget.StyleBody))
 		} else if !e.ValidUntil.IsZero() {
@@ -160,7 +165,10 @@ func (p *trustPage) beginChange(fileName string, remaining []desk.File) func(pro
 	h.Refresh()
 	return func(entries protocol.SignatureTrust, err error) {
 		h.Lifecycle.RunOnMainThread(func() {
-			p.isSaving, p.wasSaved, p.failedFile, p.changeErr = false, err == nil, fileName, err
+			p.isSaving = false
+			p.wasSaved = err == nil
+			p.failedFile = fileName
+			p.changeErr = err
 			p.changeNumber++
 			if err == nil {
 				p.trust.Set(entries)

@@ -71,7 +71,8 @@ func TestRemoveTrustEntry(t *testing.T) {
 		b.PressButton(i18n.T("trust.remove"))
 		r.Trust.Entries = nil
 		r.PendingCallbacks[0](nil)
-		if b.AssertCalls("DELETE /v1/signature-trust/" + sampleTrustEntries()[0].ID); b.ShowsText(governmentCA) || !b.ShowsText(i18n.T("trust.saved")) {
+		b.AssertCalls("DELETE /v1/signature-trust/" + sampleTrustEntries()[0].ID)
+		if b.ShowsText(governmentCA) || !b.ShowsText(i18n.T("trust.saved")) {
 			t.Error("the removal is not shown")
 		}
 	})
@@ -80,7 +81,8 @@ func TestRemoveTrustEntry(t *testing.T) {
 func TestSetTimestampServer(t *testing.T) { // [H19b]
 	r := fakeWithHealthyServer()
 	suite.RunWithFake(t, r, desktest.PortraitWindowSize, func(b harness) {
-		if showTrustPage(b); !b.ShowsText(i18n.T("trust.timestamps_none")) {
+		showTrustPage(b)
+		if !b.ShowsText(i18n.T("trust.timestamps_none")) {
 			t.Error("the page does not say what a missing server means")
 		}
 		b.TapCard(i18n.T("trust.timestamps_unset"))
@@ -89,7 +91,8 @@ func TestSetTimestampServer(t *testing.T) { // [H19b]
 		b.AssertCalls()
 		b.TextFieldAt(0).SetText("http://tsa.example.vn")
 		b.PressButton(i18n.T("trust.timestamps_save"))
-		if r.PendingCallbacks[0](nil); !b.ShowsText(i18n.T("trust.timestamps_failed", "http://tsa.example.vn", "no route")) {
+		r.PendingCallbacks[0](nil)
+		if !b.ShowsText(i18n.T("trust.timestamps_failed", "http://tsa.example.vn", "no route")) {
 			t.Error("the failed test is not shown")
 		}
 	})

@@ -71,7 +71,9 @@ func (s *screen) open(kind string) {
 }
 
 func (s *screen) build(kind string) fyne.CanvasObject {
-	t, chooseKey, actions := s.find(kind), "official.own_choose", widget.NewWrappingRow(theme.Gap)
+	t := s.find(kind)
+	chooseKey := "official.own_choose"
+	actions := widget.NewWrappingRow(theme.Gap)
 	if s.host.Save != nil {
 		actions.Add(section.Button("official.own_sample", icons.Download, func() { s.host.Download(protocol.GetSampleTemplate.At(kind), "", s.showResult) }))
 	}
@@ -103,7 +105,8 @@ func (s *screen) confirmDeletion(t protocol.OfficialTemplate) {
 }
 
 func (s *screen) showResult(err error) {
-	if s.problem = rejectionText(err); err == nil {
+	s.problem = rejectionText(err)
+	if err == nil {
 		s.all.Reload()
 	} else if s.problem == "" {
 		s.problem = i18n.ErrorMessage(err)

@@ -35,10 +35,12 @@ func openNotice(b desktest.Harness[*office]) {
 func TestTemplateIsSampledUploadedAndDeleted(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b desktest.Harness[*office]) {
 		openNotice(b)
-		if b.PressButton(i18n.T("official.own_sample")); len(b.Fake.RequestsTo(protocol.GetSampleTemplate)) != 1 || b.Fake.SavedFile == "" {
+		b.PressButton(i18n.T("official.own_sample"))
+		if len(b.Fake.RequestsTo(protocol.GetSampleTemplate)) != 1 || b.Fake.SavedFile == "" {
 			t.Error("the sample is not saved")
 		}
-		if b.PressButton(i18n.T("official.own_choose")); !b.ShowsText("Mẫu 2027.docx") {
+		b.PressButton(i18n.T("official.own_choose"))
+		if !b.ShowsText("Mẫu 2027.docx") {
 			t.Fatal("the template is not shown")
 		}
 		b.PressButton(i18n.T("official.own_drop"))
@@ -55,7 +57,8 @@ func TestRejectedTemplateIsExplained(t *testing.T) {
 		suite.Run(t, desktest.DraftMeetingView(), func(b desktest.Harness[*office]) {
 			b.UI.err = err
 			openNotice(b)
-			if b.PressButton(i18n.T("official.own_choose")); !b.ShowsText(i18n.T(key, fields)) {
+			b.PressButton(i18n.T("official.own_choose"))
+			if !b.ShowsText(i18n.T(key, fields)) {
 				t.Errorf("%s is not shown", key)
 			}
 		})

@@ -61,7 +61,8 @@ func CountMembers(room roster.State, body org.BodyID, day org.Date) int {
 // changeBody returns the change that edits the current version of a body.
 func (up *Pages) changeBody(id org.BodyID, edit func(*org.Body)) org.Change {
 	b := up.service.Org().Room.Org.Bodies[id]
-	b.ID, b.Members = id, slices.Clone(b.Members)
+	b.ID = id
+	b.Members = slices.Clone(b.Members)
 	edit(&b)
 	return org.Change{Bodies: []org.Body{b}}
 }
@@ -137,14 +138,16 @@ func (up *Pages) OpenBody(id org.BodyID) { up.editBody(up.service.Org().Room.Org
 
 // editBody opens the form for a body, which is new if it has no ID.
 func (up *Pages) editBody(b org.Body) {
-	room, id := up.service.Org().Room, cmp.Or(b.ID, org.BodyID(uuid.NewString()))
+	room := up.service.Org().Room
+	id := cmp.Or(b.ID, org.BodyID(uuid.NewString()))
 	f := form.New(up.host, "body", string(b.ID))
 	name := f.AddInput(i18n.T("bodies.name"), i18n.T("bodies.name_hint"), b.Name, true, org.MaxText)
 	unit := deskui.NewIDDropDown(i18n.T("units.host"), append([]org.UnitID{""}, deskui.ActiveUnits(room.Org, b.Unit)...), b.Unit, deskui.UnitOption(room.Org, i18n.T("units.not_chosen")))
 	council := form.NewOptionGroup(true, []string{i18n.T("bodies.is_council")}, map[bool]int{true: 0, false: -1}[b.IsCouncil])
 	dissolved := dissolvedOption(b.Dissolved)
 	objects := []fyne.CanvasObject{name.Object(), unit.Field, widget.NewWrappingRow(0, council.Buttons[0]), form.NewControlLabel(i18n.T("bodies.rules"))}
-	rules, boxes := room.SortedVotingRules(), map[roster.RuleID]*form.OptionGroup{}
+	rules := room.SortedVotingRules()
+	boxes := map[roster.RuleID]*form.OptionGroup{}
 	for _, r := range rules {
 		boxes[r.ID] = form.NewOptionGroup(true, []string{r.Name}, map[bool]int{true: 0, false: -1}[slices.Contains(b.Rules, string(r.ID))])
 		objects = append(objects, widget.NewWrappingRow(0, boxes[r.ID].Buttons[0]))
@@ -163,7 +166,10 @@ func (up *Pages) editBody(b org.Body) {
 	}
 	f.Save = func() error {
 		up.service.ChangeOrg(up.changeBody(id, func(b *org.Body) {
-			b.Name, b.Unit, b.Rules, b.Dissolved = name.Value(), unit.Selected(), chosenRules(), dissolved.SelectedIndex() == 0
+			b.Name = name.Value()
+			b.Unit = unit.Selected()
+			b.Rules = chosenRules()
+			b.Dissolved = dissolved.SelectedIndex() == 0
 			b.IsCouncil = council.SelectedIndex() == 0
 		}), f.BeginRequest(nil))
 		return nil

@@ -61,7 +61,8 @@ func (c *calendar) fetch() {
 	c.service.UnitMeetings(c.unit, role, func(meetings []admin.UnitMeeting, err error) {
 		c.onResult(func() {
 			if role == c.role {
-				c.meetings, c.loaded = meetings, true
+				c.meetings = meetings
+				c.loaded = true
 				c.openRequestedPicker()
 			}
 		})(err)
@@ -98,7 +99,8 @@ func (c *calendar) build(v admin.OrgView) fyne.CanvasObject {
 }
 
 func (c *calendar) filters(structure org.State) fyne.CanvasObject {
-	bodies, phaseKeys := []org.BodyID{""}, []string{""}
+	bodies := []org.BodyID{""}
+	phaseKeys := []string{""}
 	for _, b := range structure.SortedBodies() {
 		bodies = append(bodies, b.ID)
 	}
@@ -116,11 +118,15 @@ func (c *calendar) filters(structure org.State) fyne.CanvasObject {
 	phase := deskui.NewIDDropDown(i18n.T("schedule.state"), phaseKeys, c.phaseKey,
 		func(key string) input.MenuOption { return input.MenuOption{Label: i18n.T(cmp.Or(key, "units.all"))} })
 	body.OnChanged = func() {
-		c.body, c.phaseKey = body.Selected(), phase.Selected()
+		c.body = body.Selected()
+		c.phaseKey = phase.Selected()
 		c.rebuild()
 	}
-	phase.OnChanged, role.OnChanged = body.OnChanged, func() {
-		c.role, c.meetings, c.loaded = role.Selected(), nil, false
+	phase.OnChanged = body.OnChanged
+	role.OnChanged = func() {
+		c.role = role.Selected()
+		c.meetings = nil
+		c.loaded = false
 		c.rebuild()
 		c.fetch()
 	}
@@ -138,16 +144,19 @@ func phaseKeysOf(meetings []admin.UnitMeeting) (keys []string) {
 // shown on p.
 func (c *calendar) invitationCards(p *page, v admin.OrgView, m admin.UnitMeeting, withMeeting bool) (cards []fyne.CanvasObject) {
 	for _, unit := range slices.Sorted(maps.Keys(m.Invitations)) {
-		named, unitName := m.Invitations[unit], v.Room.Org.Units[unit].Name
+		named := m.Invitations[unit]
+		unitName := v.Room.Org.Units[unit].Name
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: i18n.T("units.invited", unitName), Subtitle: deskui.PersonNames(v.Room, named)}
 		if withMeeting {
-			data.Title, data.Subtitle = m.Title, i18n.Join("\n", i18n.JoinWithDots(i18n.FormatTimeRange(m.Starts, m.Ends), data.Title), data.Subtitle)
+			data.Subtitle = i18n.Join("\n", i18n.JoinWithDots(i18n.FormatTimeRange(m.Starts, m.Ends), data.Title), data.Subtitle)
+			data.Title = m.Title
 		}
 		if len(named) == 0 {
 			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("units.not_named"), widget.ChipWaiting)}
 		}
 		var choose func()
-		if data.ShowChevron = m.Phase != meeting.Closed; data.ShowChevron {
+		data.ShowChevron = m.Phase != meeting.Closed
+		if data.ShowChevron {
 			choose = func() { c.pickAttendees(p, m, unit) }
 		}
 		cards = append(cards, widget.NewCard(data, choose))
@@ -156,7 +165,8 @@ func (c *calendar) invitationCards(p *page, v admin.OrgView, m admin.UnitMeeting
 }
 
 func (c *calendar) pickAttendees(p *page, m admin.UnitMeeting, unit org.UnitID) {
-	v, named := c.service.Org(), m.Invitations[unit]
+	v := c.service.Org()
+	named := m.Invitations[unit]
 	title := i18n.JoinWithDots(i18n.T("units.name_attendees"), m.Title)
 	belongs := func(id meeting.PersonID) bool { return v.Room.Org.BelongsTo(id, unit, c.dayOf(m)) }
 	deskui.PickPeople(c.host, title, v.Room, belongs, named, func(people []meeting.PersonID) {
@@ -169,7 +179,8 @@ func (c *calendar) pickAttendees(p *page, m admin.UnitMeeting, unit org.UnitID) 
 
 func (c *calendar) openRequestedPicker() {
 	isRequested := c.pickerOver == c.host.Stack.Top().Object
-	if c.pickerOver = nil; !isRequested {
+	c.pickerOver = nil
+	if !isRequested {
 		return
 	}
 	for _, m := range slices.Backward(c.meetings) {

@@ -118,14 +118,16 @@ func onlyHolder(people []device.PersonRow, title *regexp.Regexp) meeting.PersonI
 
 // OpenSetup asks for the answers from which the office is proposed.
 func (up *Pages) OpenSetup() {
-	v, f := up.service.Org(), form.New(up.host, "office")
+	v := up.service.Org()
+	f := form.New(up.host, "office")
 	level := deskui.NewIDDropDown(i18n.T("setup.level"), official.Levels(), official.Commune,
 		func(l official.Level) input.MenuOption {
 			return input.MenuOption{Label: i18n.T("setup.level." + string(l))}
 		})
 	place := f.AddInput(i18n.T("setup.place"), i18n.T("setup.place_hint"), "", true, roster.MaxName)
 	place.Field.OnChanged = func(string) {
-		if at := slices.IndexFunc(official.Levels(), func(l official.Level) bool { return withoutLevel(place.Value(), l) != place.Value() }); at >= 0 {
+		at := slices.IndexFunc(official.Levels(), func(l official.Level) bool { return withoutLevel(place.Value(), l) != place.Value() })
+		if at >= 0 {
 			level.Field.SetSelected(at)
 		}
 	}
@@ -133,7 +135,8 @@ func (up *Pages) OpenSetup() {
 	var signers []*deskui.PersonDropDown
 	for _, signer := range setupSigners {
 		d := deskui.NewPersonDropDown(i18n.T(signer.labelKey), i18n.T("units.not_chosen"), v.People(), onlyHolder(v.People(), signer.title))
-		signers, objects = append(signers, d), append(objects, d.Field)
+		signers = append(signers, d)
+		objects = append(objects, d.Field)
 	}
 	f.Save = func() error {
 		up.openProposal(f, official.Office{Level: level.Selected(), Place: withoutLevel(place.Value(), level.Selected()),
@@ -155,7 +158,8 @@ func withoutLevel(place string, level official.Level) string {
 func (up *Pages) openProposal(f *form.Form, office official.Office) {
 	depth := up.host.Stack.Depth() + 1
 	up.push(nil, func(p *page, v admin.OrgView) fyne.CanvasObject {
-		change, room := office.Propose(v.Room.Org), v.Room
+		change := office.Propose(v.Room.Org)
+		room := v.Room
 		room.Org = org.Apply(room.Org, change)
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("setup.confirm_help"), widget.StyleSecondary), section.Heading(i18n.T("letterhead.title"))}
 		objects = append(proposalWarnings(office, v.Room.Org), objects...)
@@ -226,7 +230,8 @@ func (up *Pages) editLetterhead(u org.Unit) {
 			return out
 		}
 	}
-	superior, name := addLines("letterhead.superior", u.Letterhead.Superior), addLines("letterhead.name", u.Letterhead.Name)
+	superior := addLines("letterhead.superior", u.Letterhead.Superior)
+	name := addLines("letterhead.name", u.Letterhead.Name)
 	place := f.AddInput(i18n.T("letterhead.place"), i18n.T("setup.place_hint"), u.Letterhead.Place, false, org.MaxText)
 	f.Save = func() error {
 		current := up.service.Org().Room.Org.Units[u.ID]
@@ -277,7 +282,8 @@ func (up *Pages) editDefault(room roster.State, b org.Body, kind official.Kind) 
 		up.service.ChangeOrg(up.changeBody(b.ID, func(b *org.Body) {
 			documents := map[org.DocumentKind]org.Issuing{}
 			maps.Copy(documents, b.Documents)
-			b.Documents, documents[org.DocumentKind(kind)] = documents, editor.Value()
+			b.Documents = documents
+			documents[org.DocumentKind(kind)] = editor.Value()
 		}), f.BeginRequest(nil))
 		return nil
 	}

@@ -118,7 +118,8 @@ func TestSetupSuggestsASignerOnlyIfOnePersonHasTheTitle(t *testing.T) {
 }
 
 func TestSymbolAndCapacityFollowTheIssuer(t *testing.T) {
-	f, office := desktest.FakeWithUnits(), office
+	f := desktest.FakeWithUnits()
+	office := office
 	structure := &f.Units.Room.Org
 	office.HeadOfOffice = "hanh"
 	*structure = org.Apply(*structure, office.Propose(*structure))

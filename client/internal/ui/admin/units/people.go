@@ -115,7 +115,8 @@ func personRow(v admin.OrgView, index int, person meeting.PersonID, title string
 	var state table.Cell
 	switch {
 	case period.EndedBefore(v.Me.Today):
-		name.Color, state = theme.SecondaryTextColor, table.Cell{Text: i18n.T("units.ended"), Color: theme.SecondaryTextColor}
+		name.Color = theme.SecondaryTextColor
+		state = table.Cell{Text: i18n.T("units.ended"), Color: theme.SecondaryTextColor}
 	case v.Room.Locked[person]:
 		state = table.Cell{Text: i18n.T("accounts.locked"), Icon: icons.Lock, Color: theme.NoticeColor}
 	}
@@ -222,12 +223,15 @@ func (up *Pages) addPerson(v admin.OrgView, u org.Unit) {
 	dates, readPeriod := addPeriodInputs(f, org.Period{From: v.Me.Today})
 	mail, phone := deskui.AddContactInputs(f, roster.Contact{})
 	honorific := deskui.NewHonorificDropDown(roster.NoHonorific)
-	person, pin := roster.Person{Kind: roster.KindPerson, Unit: u.Name}, deskui.GeneratePIN()
+	person := roster.Person{Kind: roster.KindPerson, Unit: u.Name}
+	pin := deskui.GeneratePIN()
 	for _, other := range v.Room.People {
 		person.Order = max(person.Order, min(other.Order+10, roster.MaxOrder))
 	}
 	f.Save = func() error {
-		person.Name, person.Honorific, person.Position = name.Value(), honorific.Selected(), title.Value()
+		person.Name = name.Value()
+		person.Honorific = honorific.Selected()
+		person.Position = title.Value()
 		request := protocol.CreatePersonRequest{Person: person, PIN: pin, Contact: roster.Contact{Mail: mail.Value(), Phone: phone.Value()},
 			Positions: []org.Position{{Unit: u.ID, Title: person.Position, Period: readPeriod()}}}
 		// A retry reuses the ID and the PIN, because the response may have been lost.

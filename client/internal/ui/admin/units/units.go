@@ -101,7 +101,8 @@ func (p *page) rebuild() {
 // onResult returns a request's callback, which shows the error or calls onSuccess. onSuccess may be nil.
 func (p *page) onResult(onSuccess func()) func(error) {
 	return p.host.Lifecycle.MainThreadCallback(func(err error) {
-		if p.errorCode = device.ErrorCode(err); err == nil && onSuccess != nil {
+		p.errorCode = device.ErrorCode(err)
+		if err == nil && onSuccess != nil {
 			onSuccess()
 		}
 		p.rebuild()
@@ -150,7 +151,8 @@ func (p *page) listUnits() section.Listing {
 	l := section.Listing{Notes: p.notices(), Empty: widget.EmptyState(icons.Users, i18n.T("units.none"), i18n.T("units.none_help"), nil),
 		Columns: []table.Column{section.Column("desk.person_unit", 240, 2), section.Column("units.staff", 120, 0), section.Whole("units.admins", 160, 1), {Width: 140}}}
 	v := p.service.Org()
-	structure, staff := v.Room.Org, map[org.UnitID]int{}
+	structure := v.Room.Org
+	staff := map[org.UnitID]int{}
 	for id := range v.Room.People {
 		for _, unit := range structure.UnitsOf(id, v.Me.Today) {
 			staff[unit]++
@@ -171,7 +173,8 @@ func (p *page) listUnits() section.Listing {
 
 // editUnit opens the form for a unit, which is new if it has no ID.
 func (up *Pages) editUnit(u org.Unit) {
-	v, isNew := up.service.Org(), u.ID == ""
+	v := up.service.Org()
+	isNew := u.ID == ""
 	f := form.New(up.host, "unit", string(u.ID))
 	if isNew {
 		u.ID = org.UnitID(uuid.NewString()) // the same for every attempt, because a response may be lost
@@ -184,7 +187,10 @@ func (up *Pages) editUnit(u org.Unit) {
 	dissolved := dissolvedOption(u.Dissolved)
 	f.NonTextControlValues = func() any { return []any{parent.Selected(), dissolved.SelectedIndex()} }
 	f.Save = func() error {
-		u.Name, u.Parent, u.Dissolved, u.Admins = name.Value(), parent.Selected(), dissolved.SelectedIndex() == 0, up.service.Org().Room.Org.Units[u.ID].Admins
+		u.Name = name.Value()
+		u.Parent = parent.Selected()
+		u.Dissolved = dissolved.SelectedIndex() == 0
+		u.Admins = up.service.Org().Room.Org.Units[u.ID].Admins
 		up.service.ChangeOrg(org.Change{Units: []org.Unit{u}}, f.BeginRequest(nil))
 		return nil
 	}

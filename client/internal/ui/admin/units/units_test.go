@@ -96,7 +96,8 @@ func TestUnitAdministratorSeesOnlyOwnUnits(t *testing.T) {
 		b.PressButton(i18n.T("accounts.unlock"))
 		b.AssertCalls("PUT /v1/people/em/lock {}")
 		b.Fake.PendingCallbacks[0](nil)
-		if synctest.Wait(); !b.ShowsText(i18n.T("accounts.title")) || b.ShowsText(i18n.T("accounts.unlock")) {
+		synctest.Wait()
+		if !b.ShowsText(i18n.T("accounts.title")) || b.ShowsText(i18n.T("accounts.unlock")) {
 			t.Error("the form closed without saving its input")
 		}
 	})

@@ -35,15 +35,20 @@ func (p *page) importWorkbook() {
 // batches, because one file of PIN slips has a limited size.
 func (up *Pages) openPreview(preview protocol.ImportPreview) {
 	rows, invalid, changing := previewRows(preview)
-	people, applied, busy := admin.NewPeopleOf(preview), false, false
+	people := admin.NewPeopleOf(preview)
+	applied := false
+	busy := false
 	summary := i18n.T("units.import_summary", len(preview.Units), len(people), changing, invalid)
 	t := table.New(table.Column{Title: i18n.T("units.row"), Width: 70}, table.Column{Title: i18n.T("desk.person_name"), Width: 160, Stretch: 1},
 		table.Column{Title: i18n.T("desk.column_position"), Width: 200, Stretch: 2}, table.Column{Title: i18n.T("desk.column_notes"), Width: 220, Stretch: 2})
 	t.SetRows(rows)
-	depth, help := up.host.Stack.Depth()+1, i18n.T("units.import_help")
+	depth := up.host.Stack.Depth() + 1
+	help := i18n.T("units.import_help")
 	addNextPeople := func() {
 		batch := people[:min(len(people), protocol.MaxPINHandouts)]
-		applied, people, help = true, people[len(batch):], ""
+		applied = true
+		people = people[len(batch):]
+		help = ""
 		if len(people) == 0 && up.host.Stack.Depth() == depth { // the user may have left the page
 			up.host.Back()
 		}
@@ -53,7 +58,8 @@ func (up *Pages) openPreview(preview protocol.ImportPreview) {
 	}
 	up.pushWide(func(p *page, _ admin.OrgView) fyne.CanvasObject {
 		start := widget.NewButton(i18n.N("units.import_rows", changing), widget.ButtonFilled, func() {
-			busy, p.errorCode = true, ""
+			busy = true
+			p.errorCode = ""
 			p.rebuild()
 			up.service.ApplyImport(preview, p.onResult(addNextPeople))
 		})
@@ -73,12 +79,15 @@ func (up *Pages) openPreview(preview protocol.ImportPreview) {
 func previewRows(preview protocol.ImportPreview) (rows []table.Row, invalidCount, changingCount int) {
 	var invalid, changing, unchanged []table.Row
 	for _, r := range preview.Rows {
-		note, group := table.Cell{Text: rowEffects(r), Color: theme.AccentColor}, &changing
+		note := table.Cell{Text: rowEffects(r), Color: theme.AccentColor}
+		group := &changing
 		switch {
 		case r.Error != "":
-			note, group = table.Cell{Text: i18n.T("units.error." + r.Error), Color: theme.NoticeColor, Icon: icons.TriangleAlert}, &invalid
+			note = table.Cell{Text: i18n.T("units.error." + r.Error), Color: theme.NoticeColor, Icon: icons.TriangleAlert}
+			group = &invalid
 		case note.Text == "":
-			note, group = table.Cell{Text: i18n.T("units.unchanged"), Color: theme.SecondaryTextColor}, &unchanged
+			note = table.Cell{Text: i18n.T("units.unchanged"), Color: theme.SecondaryTextColor}
+			group = &unchanged
 		}
 		number := strconv.Itoa(r.Number)
 		*group = append(*group, table.Row{ID: number, Cells: []table.Cell{{Text: number}, {Text: r.Person.Name}, {Text: r.Person.FullPosition()}, note}})

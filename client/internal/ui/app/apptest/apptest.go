@@ -42,7 +42,10 @@ func buildApp(h *screentest.Harness, w fyne.Window, o shell.Options) {
 	if h.T != nil {
 		h.T.Cleanup(a.Covers.Clear)
 	}
-	h.Shell, h.OpenAgenda, h.OpenReader, h.OpenSettings = a.Shell, a.Agenda.Open, a.Reader.Open, a.Settings.Open
+	h.Shell = a.Shell
+	h.OpenAgenda = a.Agenda.Open
+	h.OpenReader = a.Reader.Open
+	h.OpenSettings = a.Settings.Open
 	h.ScreenGroups = []any{a, &a.SignIn, &a.Settings, &a.Home, &a.Exports, &a.Signing, &a.Agenda, &a.Attendance, &a.SpeakingScreens,
 		&a.Consultations, &a.Requests, &a.Minutes, &a.Official, &a.Reader, &a.VersionComparison, &a.Projector, &a.Library, &a.Tasks, &a.Notes}
 }

@@ -55,15 +55,18 @@ func (s *Screen) openContentForm() {
 	f.NonTextControlValues = func() any {
 		return []any{f.TextArea.Text(), f.leader.Selected(), f.chairman.Selected(), f.rule.Selected()}
 	}
-	f.Save, f.OnClosed = f.save, func() {
+	f.Save = f.save
+	f.OnClosed = func() {
 		if s.id == "" {
 			s.leave()
 		}
 	}
-	title, columns := "consultation.content", func(fields ...fyne.CanvasObject) fyne.CanvasObject {
+	title := "consultation.content"
+	columns := func(fields ...fyne.CanvasObject) fyne.CanvasObject {
 		return pane.EqualColumnsOrStack(theme.Gap, 320, fields...)
 	}
-	if f.UseFullWidth = s.id == ""; f.UseFullWidth { // there is no page behind it yet
+	f.UseFullWidth = s.id == ""
+	if f.UseFullWidth { // there is no page behind it yet
 		title = "consultation.new"
 	}
 	f.Open(i18n.T(title), i18n.T("common.save"), f.title.Object(), f.TextArea, f.note.Object(),
@@ -85,7 +88,8 @@ func (f *contentForm) buildBodyChoice() []fyne.CanvasObject {
 		}
 	}
 	choose := func(i int) {
-		if f.draft.Body = ""; i < len(bodies) {
+		f.draft.Body = ""
+		if i < len(bodies) {
 			f.draft.Body = bodies[i].ID
 		}
 		f.loadRules()
@@ -113,7 +117,8 @@ var listMarker = regexp.MustCompile(`^(\d{1,2}[.)]|[-–•+])\s+`)
 // questions returns the non-empty lines of the text area, or false if they are not a valid list.
 func (f *contentForm) questions() (out []string, ok bool) {
 	for line := range strings.Lines(f.TextArea.Text()) {
-		if line = listMarker.ReplaceAllString(strings.TrimSpace(line), ""); utf8.RuneCountInString(line) > meeting.MaxConsultationText {
+		line = listMarker.ReplaceAllString(strings.TrimSpace(line), "")
+		if utf8.RuneCountInString(line) > meeting.MaxConsultationText {
 			return nil, false
 		} else if line != "" {
 			out = append(out, line)
@@ -123,16 +128,22 @@ func (f *contentForm) questions() (out []string, ok bool) {
 }
 
 func (f *contentForm) save() error {
-	d, s := f.draft, f.screen
+	d := f.draft
+	s := f.screen
 	var ok bool
-	d.Title, d.Note, d.Leader, d.Chairman, d.Rule = f.title.Value(), f.note.Value(), f.leader.Selected(), f.chairman.Selected(), f.rules[f.rule.Selected()]
+	d.Title = f.title.Value()
+	d.Note = f.note.Value()
+	d.Leader = f.leader.Selected()
+	d.Chairman = f.chairman.Selected()
+	d.Rule = f.rules[f.rule.Selected()]
 	f.TextArea.SetError("")
 	if d.Questions, ok = f.questions(); !ok {
 		f.TextArea.SetError(i18n.T("consultation.questions_error", meeting.MaxConsultationQuestions, meeting.MaxConsultationText))
 		f.Refresh()
 		return nil
 	}
-	if d.Workdays, _ = strconv.Atoi(f.workdays.Value()); d.Workdays < 1 || d.Workdays > meeting.MaxConsultationWorkdays {
+	d.Workdays, _ = strconv.Atoi(f.workdays.Value())
+	if d.Workdays < 1 || d.Workdays > meeting.MaxConsultationWorkdays {
 		f.ShowFieldError(f.workdays, i18n.T("consultation.workdays_error", meeting.MaxConsultationWorkdays))
 		return nil
 	}

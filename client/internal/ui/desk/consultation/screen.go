@@ -88,7 +88,8 @@ func New(stack *pane.Stack, services Services, id string, files filepicker.FileC
 		members: table.New(table.Column{})}
 	s.members.SetParentScroll(s.scroll)
 	s.host = pane.NewHost(nil, services.Drafts, s.Refresh)
-	s.host.Stack, s.files = stack, filepicker.New(s.host, files)
+	s.host.Stack = stack
+	s.files = filepicker.New(s.host, files)
 	stack.SetBase(s.page.Object)
 	if id == "" {
 		s.openContentForm()
@@ -104,7 +105,9 @@ func (s *Screen) Close() { s.host.Close() }
 
 // Refresh shows the current state of the services.
 func (s *Screen) Refresh() {
-	v, draft, uploads := s.Desk.Consultation(s.id), s.Desk.Draft(s.id), s.Uploads.UploadsFor(s.id)
+	v := s.Desk.Consultation(s.id)
+	draft := s.Desk.Draft(s.id)
+	uploads := s.Uploads.UploadsFor(s.id)
 	if onSubmitted := s.OnSubmitted; v.Loaded && !v.IsDraft() && onSubmitted != nil {
 		s.OnSubmitted = nil
 		s.host.Lifecycle.RunOnMainThread(func() { onSubmitted(s.id) })
@@ -118,7 +121,8 @@ func (s *Screen) Refresh() {
 
 // showResult shows the error of an action, or clears the last one.
 func (s *Screen) showResult(err error) {
-	if s.problem = ""; err != nil {
+	s.problem = ""
+	if err != nil {
 		s.problem = i18n.ErrorMessage(err)
 	}
 	s.Refresh()
@@ -131,7 +135,8 @@ const minMainWidth, membersWidth = 520, 520
 
 func (s *Screen) build(v consultations.View, draft consultations.Draft, uploads []desk.Upload) fyne.CanvasObject {
 	h := widget.PageHeader{Title: cmp.Or(v.Title, i18n.T("consultation.new")), Context: i18n.T("place.opinions"), OnBack: s.leave}
-	main, notices := widget.Column(theme.Gap), deskui.ConnectionBanners(v.Status)
+	main := widget.Column(theme.Gap)
+	notices := deskui.ConnectionBanners(v.Status)
 	if s.problem != "" {
 		notices = append(notices, widget.NewBanner(widget.BannerError, s.problem, "", nil))
 	}
@@ -139,7 +144,8 @@ func (s *Screen) build(v consultations.View, draft consultations.Draft, uploads 
 	if v.Loaded && v.IsDraft() {
 		h.Chip = widget.NewChip(i18n.T(consultations.StageTranslationKey(v.Stage)), widget.ChipNeutral)
 		s.addActions(&h, uploads)
-		main.Objects, body = s.buildDraft(v, draft, uploads), pane.WithSideColumn(main, s.buildMembers(v), minMainWidth, membersWidth)
+		main.Objects = s.buildDraft(v, draft, uploads)
+		body = pane.WithSideColumn(main, s.buildMembers(v), minMainWidth, membersWidth)
 	} else if s.id != "" {
 		main.Add(widget.EmptyState(icons.Clock, i18n.T("common.loading"), "", nil))
 	}

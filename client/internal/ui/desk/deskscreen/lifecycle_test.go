@@ -121,7 +121,8 @@ func TestDetailsOfPublishedMeetingOmitTimeAndPlace(t *testing.T) {
 
 // fakeAfterCancellation returns a cancelled meeting in a room without a mail server, whose invitation was shared as text.
 func fakeAfterCancellation() *desktest.Fake {
-	f, cancelled := desktest.NewFake(desktest.CancelledMeetingView()), []string{protocol.ChangedCancelled}
+	f := desktest.NewFake(desktest.CancelledMeetingView())
+	cancelled := []string{protocol.ChangedCancelled}
 	f.InvitationEmails = protocol.Invitations{Due: 1, Text: "Thông báo hủy",
 		Copies: []protocol.InvitationCopy{{Form: protocol.InvitationAsText, At: desktest.SampleMeetingStartTime.AddDate(0, 0, -5), Changes: cancelled}},
 		People: []protocol.Invitee{{Person: "ha", Name: "Lê Thu Hà", Phone: "0912345678", Copy: protocol.InvitationAsText, Outdated: true, Changes: cancelled}}}
@@ -140,7 +141,8 @@ func TestCancelNeedsReasonAndConfirmation(t *testing.T) {
 			b.PressButton(i18n.T("schedule.cancel"))
 			b.PressButton(i18n.T("schedule.cancel_submit"))
 			if after := fakeAfterCancellation(); result == nil {
-				b.Fake.View, b.Fake.InvitationEmails = after.View, after.InvitationEmails
+				b.Fake.View = after.View
+				b.Fake.InvitationEmails = after.InvitationEmails
 			}
 			b.Fake.PendingCallbacks[attempt](result)
 		}
@@ -166,7 +168,9 @@ func TestLifecycleScreenshots(t *testing.T) {
 		f.View.LateAdvanceVotes = []desk.LateAdvanceVote{{ItemNumber: "2", Deadline: desktest.SampleMeetingStartTime.AddDate(0, 0, 2)}}
 		return f
 	}
-	wide, phone, light := desktest.WideWindowSize, desktest.PhoneWindowSize, desktest.LightTheme
+	wide := desktest.WideWindowSize
+	phone := desktest.PhoneWindowSize
+	light := desktest.LightTheme
 	suite.TakeScreenshot(t, "conflict", conflicting, wide, i18n.Vietnamese, light, nil)
 	suite.TakeScreenshot(t, "new-meeting-unfinished", published, wide, i18n.Vietnamese, light, func(b harness) {
 		b.Fake.UnfinishedItems = desktest.SampleUnfinishedItems()
@@ -184,11 +188,13 @@ func TestEndMovesWithTheStartUntilItIsEdited(t *testing.T) {
 	suite.Run(t, desktest.ReschedulableMeetingView(), func(b harness) {
 		b.PressMenuItem(pageMenu, i18n.T("schedule.move"))
 		start, end := b.TextFieldAt(3), b.TextFieldAt(4)
-		if start.SetText("14h"); end.Text() != "17:30" {
+		start.SetText("14h")
+		if end.Text() != "17:30" {
 			t.Errorf("the end is %q", end.Text())
 		}
 		end.SetText("16:00")
-		if start.SetText("13h30"); end.Text() != "16:00" {
+		start.SetText("13h30")
+		if end.Text() != "16:00" {
 			t.Errorf("the typed end became %q", end.Text())
 		}
 	})

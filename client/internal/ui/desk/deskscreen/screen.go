@@ -57,14 +57,17 @@ type Desk struct {
 // New creates the desk of a meeting. The caller must call Close.
 func New(services Services, meetingID string, o Options) *Desk {
 	host := pane.NewHost(services.Device, services.Drafts, o.Update)
-	host.Stack, host.Save, host.Print = o.Stack, o.SaveFile, o.PrintFile
+	host.Stack = o.Stack
+	host.Save = o.SaveFile
+	host.Print = o.PrintFile
 	if o.Votes != nil {
 		o.Votes.Attach(o.Stack)
 	}
 	openLog := func(title, hash string) {
 		auditlog.New(host, services.Editor.RoomAdmin, true, auditlog.Filter{File: hash}).Push(host, i18n.Join(": ", i18n.T("audit.who_opened"), title))
 	}
-	bodies, people := units.New(host, services.Units, units.Links{}), roomadmin.New(host, services.Room)
+	bodies := units.New(host, services.Units, units.Links{})
+	people := roomadmin.New(host, services.Room)
 	return &Desk{host: host, votes: o.Votes, Editor: editor.New(host, meetingID, services.Editor, editor.Options{
 		MeetingForms: meetingform.New(host, services.MeetingForms, o.OpenNewMeeting), FilePicker: filepicker.New(host, o.Files),
 		OnOpenLog: openLog, Votes: o.Votes, ShowTab: o.ShowTab, OnOpenDocument: o.OpenDocument, OnOpenFile: o.OpenFile, OnOpenOfficial: o.OpenOfficial,
@@ -74,7 +77,8 @@ func New(services Services, meetingID string, o Options) *Desk {
 
 // Close saves the valid input of an open autosaving form. Later responses are ignored, and uploads continue.
 func (d *Desk) Close() {
-	if d.host.Close(); d.votes != nil {
+	d.host.Close()
+	if d.votes != nil {
 		d.votes.Close()
 	}
 }

@@ -54,7 +54,8 @@ func TestRefusedMeetingCopy(t *testing.T) {
 	suite.Run(t, desktest.PublishedMeetingView(), func(b harness) {
 		b.PressMenuItem(pageMenu, i18n.T("desk.copy_this"))
 		b.Fake.ErrToReturn = device.NewError("too_many")
-		if b.PressButton(i18n.T("desk.create")); !slices.Contains(b.Fake.RecordedCalls, "show new too_many") {
+		b.PressButton(i18n.T("desk.create"))
+		if !slices.Contains(b.Fake.RecordedCalls, "show new too_many") {
 			t.Errorf("calls = %q", b.Fake.RecordedCalls)
 		}
 	})

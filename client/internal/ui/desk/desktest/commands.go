@@ -17,7 +17,10 @@ func (r *Fake) Submit(meetingID string, cmd meeting.Command) error {
 		r.applyToView(cmd)
 	}
 	if c, ok := cmd.(meeting.SetParticipant); ok { // the server takes these fields from the roster
-		c.Participant.Name, c.Participant.Position, c.Participant.Unit, c.Participant.Order = "", "", "", 0
+		c.Participant.Name = ""
+		c.Participant.Position = ""
+		c.Participant.Unit = ""
+		c.Participant.Order = 0
 		cmd = c
 	}
 	return r.recordCommand("%s", devicetest.Call(devicetest.Submitted{Meeting: meetingID, Command: cmd}))
@@ -32,22 +35,28 @@ func (r *Fake) applyToView(cmd meeting.Command) {
 		r.View.Form = desk.MeetingFormOf(c.Description)
 	case meeting.ChangeItem:
 		r.UpdateItem(c.ID, func(x *agenda.ItemRow) {
-			x.Title, x.Unit, x.ReporterID = c.Details.Title, c.Details.Unit, c.Details.Reporter
+			x.Title = c.Details.Title
+			x.Unit = c.Details.Unit
+			x.ReporterID = c.Details.Reporter
 			if x.Restricted && x.ReporterID != "" && !slices.Contains(x.Audience, x.ReporterID) {
 				x.Audience = append(slices.Clip(x.Audience), x.ReporterID)
 			}
-			x.Kind, x.PlannedTime = c.Type, time.Duration(c.Minutes)*time.Minute
+			x.Kind = c.Type
+			x.PlannedTime = time.Duration(c.Minutes) * time.Minute
 		})
 	case meeting.SetAudience:
 		r.UpdateItem(c.ID, func(x *agenda.ItemRow) {
-			x.Restricted, x.Audience, x.AudienceWiderThanParent = c.Restricted, c.Audience, c.Wider
+			x.Restricted = c.Restricted
+			x.Audience = c.Audience
+			x.AudienceWiderThanParent = c.Wider
 		})
 	case meeting.RetitleDocument:
 		r.UpdateItem(c.Item, func(x *agenda.ItemRow) {
 			x.Documents = slices.Clone(x.Documents)
 			for n := range x.Documents {
 				if x.Documents[n].ID == c.Document {
-					x.Documents[n].Title, x.Documents[n].Kind = c.Title, c.Type
+					x.Documents[n].Title = c.Title
+					x.Documents[n].Kind = c.Type
 				}
 			}
 		})

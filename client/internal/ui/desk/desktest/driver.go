@@ -51,7 +51,8 @@ func setTestSleeping(enabled bool) (queued []func()) {
 	mainThreadCallQueue.Lock()
 	defer mainThreadCallQueue.Unlock()
 	queued = mainThreadCallQueue.queued
-	mainThreadCallQueue.sleeping, mainThreadCallQueue.queued = enabled, nil
+	mainThreadCallQueue.sleeping = enabled
+	mainThreadCallQueue.queued = nil
 	return queued
 }
 

@@ -47,7 +47,9 @@ func (p *MeetingPage) Refresh() {
 	}
 	p.Desk.Refresh()
 	p.shown.Refresh()
-	tabs, step, menu := []pane.Tab{agenda, people, invitation}, p.Desk.NextStep(), p.Desk.Menu()
+	tabs := []pane.Tab{agenda, people, invitation}
+	step := p.Desk.NextStep()
+	menu := p.Desk.Menu()
 	h := widget.PageHeader{Subtitle: step.Missing, Menu: menu, SelectedTab: slices.Index(tabs, p.shown), OnTab: func(i int) { p.Show(tabs[i]) },
 		Tabs: []string{i18n.T("agenda.title"), i18n.T("agenda.people"), i18n.T("desk.tab_invitation")}, IsCompact: true}
 	if step.Run != nil {

@@ -78,14 +78,17 @@ func (r *Fake) change(request uitest.Request) any {
 	case roster.SetRoomName:
 		r.Roster.RoomName = body.Name
 	case protocol.SuggestionList:
-		lists, name := map[roster.ListName][]string{}, roster.ListName(request.LastSegment())
+		lists := map[roster.ListName][]string{}
+		name := roster.ListName(request.LastSegment())
 		maps.Copy(lists, r.Roster.SuggestionLists)
-		if lists[name] = body.Entries; body.Defaults {
+		lists[name] = body.Entries
+		if body.Defaults {
 			delete(lists, name)
 		}
 		r.Roster.SuggestionLists = lists
 	case protocol.MailSettings:
-		r.Mail, r.Mail.Password = body, ""
+		r.Mail.Password = ""
+		r.Mail = body
 	case protocol.LANDeclaration:
 		r.Handling.LAN.Declared = body.Declared
 	case protocol.SendInvitations:
@@ -98,7 +101,12 @@ func (r *Fake) setPerson(p roster.Person) {
 	r.Roster.People = slices.Clone(r.Roster.People)
 	for n, q := range r.Roster.People {
 		if q.ID == p.ID {
-			q.Name, q.Position, q.Unit, q.Precedence, q.IsAdmin, q.IsProjector = p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind == roster.KindProjector
+			q.Name = p.Name
+			q.Position = p.Position
+			q.Unit = p.Unit
+			q.Precedence = p.Order
+			q.IsAdmin = p.Admin
+			q.IsProjector = p.Kind == roster.KindProjector
 			q.Roles = p.WithRoles(p.HeldRoles()...).Roles
 			q.Honorific = p.Honorific
 			r.Roster.People[n] = q
@@ -107,12 +115,14 @@ func (r *Fake) setPerson(p roster.Person) {
 }
 
 func (r *Fake) sendInvitations(request protocol.SendInvitations) {
-	r.InvitationEmails.Due, r.InvitationEmails.Withdrawn = 0, request.Withdraw
+	r.InvitationEmails.Due = 0
+	r.InvitationEmails.Withdrawn = request.Withdraw
 	r.InvitationEmails.People = slices.Clone(r.InvitationEmails.People)
 	for i, p := range r.InvitationEmails.People {
 		switch {
 		case request.Withdraw && p.State == protocol.EmailSent:
-			r.InvitationEmails.People[i].State, r.InvitationEmails.People[i].Outdated = protocol.EmailWithdrawn, false
+			r.InvitationEmails.People[i].State = protocol.EmailWithdrawn
+			r.InvitationEmails.People[i].Outdated = false
 		case !request.Withdraw && (p.Mail != "" && (p.State == "" || p.State == protocol.EmailSent && p.Outdated) || slices.Contains(request.People, p.Person)):
 			r.InvitationEmails.People[i] = protocol.Invitee{Person: p.Person, Name: p.Name, Mail: p.Mail, Phone: p.Phone, State: protocol.EmailSent, At: SampleMeetingStartTime.AddDate(0, 0, -4)}
 		}

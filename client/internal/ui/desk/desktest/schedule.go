@@ -22,7 +22,8 @@ func (r *Fake) CopyMeeting(sourceID string, f desk.MeetingForm, options desk.Cop
 // ScheduleConflicts returns the fake's Bookings that need the form's place.
 func (r *Fake) ScheduleConflicts(meetingID, _ string, f desk.MeetingForm) (out []desk.ScheduleConflict) {
 	for _, other := range r.Bookings {
-		if samePlace, _ := other.ConflictWith(protocol.Booking{Meeting: meetingID, Place: f.Place, Starts: f.Starts, Ends: f.Ends}); samePlace {
+		samePlace, _ := other.ConflictWith(protocol.Booking{Meeting: meetingID, Place: f.Place, Starts: f.Starts, Ends: f.Ends})
+		if samePlace {
 			out = append(out, desk.ScheduleConflict{Other: other, SamePlace: true})
 		}
 	}
@@ -50,7 +51,11 @@ func ReschedulableMeetingView() desk.MeetingEditorView {
 // CancelledMeetingView returns a meeting that was called off.
 func CancelledMeetingView() desk.MeetingEditorView {
 	v := PublishedMeetingView()
-	v.IsSecretary, v.CanEdit, v.CanAttachDocuments = true, false, false
-	v.Phase, v.PhaseTranslationKey, v.CancellationReason = meeting.Closed, "meetings.cancelled", "Tập trung ứng phó bão số 9"
+	v.IsSecretary = true
+	v.CanEdit = false
+	v.CanAttachDocuments = false
+	v.Phase = meeting.Closed
+	v.PhaseTranslationKey = "meetings.cancelled"
+	v.CancellationReason = "Tập trung ứng phó bão số 9"
 	return v
 }

@@ -19,7 +19,8 @@ func FakeWithUnits() *Fake {
 		VotingRules: map[roster.RuleID]roster.Rule{"r": {ID: "r", Name: "Quy chế làm việc của Ủy ban nhân dân"}, "s": {ID: "s", Name: "Nội quy kỳ họp Hội đồng nhân dân"}}}
 	for i, p := range []roster.Person{{ID: "an", Name: "Nguyễn Văn An", Position: "Chủ tịch"}, {ID: "hanh", Name: "Ngô Thị Hạnh", Position: "Trưởng phòng"},
 		{ID: "chi", Name: "Vũ Thị Chi", Position: "Chuyên viên"}, {ID: "em", Name: "Đỗ Văn Em", Position: "Chuyên viên"}, {ID: "lan", Name: "Đỗ Thị Lan", Admin: true}} {
-		p.Kind, p.Order = roster.KindPerson, i+1
+		p.Kind = roster.KindPerson
+		p.Order = i + 1
 		room.People[p.ID] = p
 	}
 	room.Org = org.Apply(room.Org, org.Change{
@@ -46,7 +47,8 @@ func (r *Fake) CreatePerson(request protocol.CreatePersonRequest, done func(erro
 	for _, p := range request.Positions {
 		r.record("position %s %s from %s", p.Unit, p.Title, p.From)
 	}
-	p, contact := request.Person, request.Contact
+	p := request.Person
+	contact := request.Contact
 	r.recordAsync(done, "add person %s|%s|%s|%d|%t|%s%s PIN %d digits%s", p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind, p.Until, len(request.PIN), contact.Mail+contact.Phone)
 	return "new"
 }

@@ -20,7 +20,11 @@ import (
 // DiscardedMeetingView returns a deleted draft.
 func DiscardedMeetingView() desk.MeetingEditorView {
 	v := DraftMeetingView()
-	v.CanEdit, v.CanAttachDocuments, v.CanPublish, v.PhaseTranslationKey, v.PublishProblems = false, false, false, "meetings.discarded", nil
+	v.CanEdit = false
+	v.CanAttachDocuments = false
+	v.CanPublish = false
+	v.PhaseTranslationKey = "meetings.discarded"
+	v.PublishProblems = nil
 	v.DraftDeletion = desk.DraftDeletion{Reason: "Lập trùng với phiên họp tháng 11", DeletedBy: "Trần Thu Vân", At: time.Date(2026, 12, 18, 2, 30, 0, 0, time.UTC)}
 	return v
 }
@@ -76,8 +80,10 @@ func DraftMeetingView() desk.MeetingEditorView {
 		SampleItem("i5", "5", "Công tác nhân sự", "Sở Nội vụ", 30),
 		SampleItem("i6", "6", "Kết luận phiên họp", "", 10),
 	}
-	v.Items[1].ReporterName, v.Items[1].ReporterID = "Lê Thu Hà", "ha"
-	v.Items[4].Restricted, v.Items[4].Audience = true, []meeting.PersonID{"lan"}
+	v.Items[1].ReporterName = "Lê Thu Hà"
+	v.Items[1].ReporterID = "ha"
+	v.Items[4].Restricted = true
+	v.Items[4].Audience = []meeting.PersonID{"lan"}
 	v.People = []desk.ParticipantRow{
 		sampleParticipant("minh", "Nguyễn Văn Minh", "Chủ tịch", "Ủy ban nhân dân thành phố", true, meeting.Chair),
 		sampleParticipant("tuan", "Trần Anh Tuấn", "Phó Chủ tịch", "Ủy ban nhân dân thành phố", true),
@@ -90,14 +96,19 @@ func DraftMeetingView() desk.MeetingEditorView {
 	v.PublishProblems = []desk.PublishProblem{{MessageKey: "desk.lacking_uploads", Count: 1, Items: []meeting.ItemID{"i2"}, BlocksPublishing: true}, {MessageKey: "desk.lacking", Count: 3, Items: []meeting.ItemID{"i4", "i5", "i6"}},
 		{MessageKey: "desk.lacking_audience", Count: 1, Items: []meeting.ItemID{"i5"}},
 		{MessageKey: "desk.lacking_reporter", Count: 4, Items: []meeting.ItemID{"i1", "i3", "i4", "i5"}}, {MessageKey: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"i2"}}}
-	v.DocumentDeadline, v.WorkingDaysFromDeadlineToMeeting = time.Date(2026, 11, 18, 0, 0, 0, 0, time.Local), 3
+	v.DocumentDeadline = time.Date(2026, 11, 18, 0, 0, 0, 0, time.Local)
+	v.WorkingDaysFromDeadlineToMeeting = 3
 	v.ProposedSubmissionDeadline = v.DocumentDeadline
 	v.Uploads = []desk.Upload{
 		{ID: "u1", Item: "i2", Name: "Phụ lục 2 Danh mục công trình.pdf", SentBytes: 25_600_000, TotalBytes: 41_000_000, Stage: desk.UploadSending},
 		{ID: "u2", Item: "i2", Name: "Dự thảo Nghị quyết.pdf", TotalBytes: 900_000, Stage: desk.UploadFailed, ErrorCode: "pdf_encrypted"},
 		{ID: "u3", Item: "i4", Name: "Đề án.pdf", TotalBytes: 900_000, Stage: desk.UploadFailed, ErrorCode: "network"},
 	}
-	v.MemberCount, v.DelegateCount, v.GuestCount, v.DocumentCount, v.PlannedMinutes = 3, 1, 1, 4, 175
+	v.MemberCount = 3
+	v.DelegateCount = 1
+	v.GuestCount = 1
+	v.DocumentCount = 4
+	v.PlannedMinutes = 175
 	return v
 }
 
@@ -111,10 +122,19 @@ func ViewWithUploads() desk.MeetingEditorView {
 // EmptyMeetingView returns a newly created meeting.
 func EmptyMeetingView() desk.MeetingEditorView {
 	v := DraftMeetingView()
-	v.Items, v.Uploads, v.People = nil, nil, v.People[3:4]
-	v.Form.Place, v.Form.Starts, v.Form.Ends = "", time.Time{}, time.Time{}
+	v.Items = nil
+	v.Uploads = nil
+	v.People = v.People[3:4]
+	v.Form.Place = ""
+	v.Form.Starts = time.Time{}
+	v.Form.Ends = time.Time{}
 	v.PublishProblems = []desk.PublishProblem{{MessageKey: "desk.lacking_chair", BlocksPublishing: true}, {MessageKey: "desk.lacking_items", BlocksPublishing: true}, {MessageKey: "desk.lacking_time"}, {MessageKey: "desk.lacking_people"}}
-	v.MemberCount, v.DelegateCount, v.GuestCount, v.DocumentCount, v.PlannedMinutes, v.DocumentDeadline = 0, 1, 0, 0, 0, time.Time{}
+	v.MemberCount = 0
+	v.DelegateCount = 1
+	v.GuestCount = 0
+	v.DocumentCount = 0
+	v.PlannedMinutes = 0
+	v.DocumentDeadline = time.Time{}
 	return v
 }
 
@@ -140,24 +160,31 @@ func ViewWithSubItems() desk.MeetingEditorView {
 		return i
 	}
 	secret := sub("i5a", "5.1", "i5", "Bổ nhiệm Giám đốc Sở Xây dựng")
-	secret.Restricted, secret.Audience = true, []meeting.PersonID{"lan"}
+	secret.Restricted = true
+	secret.Audience = []meeting.PersonID{"lan"}
 	v.Items = slices.Insert(v.Items, 5, secret)
 	v.Items = slices.Insert(v.Items, 2, sub("i2a", "2.1", "i2", "Dự toán thu, chi ngân sách địa phương và phương án phân bổ"), sub("i2b", "2.2", "i2", "Kế hoạch đầu tư công"))
-	v.Items[1].SubItemCount, v.Items[6].SubItemCount = 2, 1
+	v.Items[1].SubItemCount = 2
+	v.Items[6].SubItemCount = 1
 	return v
 }
 
 // ReadyToPublishView returns a draft that is ready to publish.
 func ReadyToPublishView() desk.MeetingEditorView {
 	v := DraftMeetingView()
-	v.Uploads, v.PublishProblems, v.CanPublish, v.DocumentDeadlinePassed = nil, nil, true, true
+	v.Uploads = nil
+	v.PublishProblems = nil
+	v.CanPublish = true
+	v.DocumentDeadlinePassed = true
 	return v
 }
 
 // PublishedMeetingView returns a published meeting.
 func PublishedMeetingView() desk.MeetingEditorView {
 	v := ReadyToPublishView()
-	v.Phase, v.PhaseTranslationKey, v.CanPublish = meeting.Published, "meetings.published", false
+	v.Phase = meeting.Published
+	v.PhaseTranslationKey = "meetings.published"
+	v.CanPublish = false
 	return v
 }
 
@@ -244,23 +271,33 @@ var LongName = strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
 
 // fakeWithLongestTexts returns a fake whose texts have the maximum length, some of them without spaces.
 func fakeWithLongestTexts() *Fake {
-	word, name := strings.Repeat("ượng", 125), LongName
+	word := strings.Repeat("ượng", 125)
+	name := LongName
 	v := HugeMeetingView()
 	v.InvitationResponses = ViewWithInvitationReplies().InvitationResponses
-	v.Title, v.Items[1].Title, v.Form.Place = word, word, word
+	v.Title = word
+	v.Items[1].Title = word
+	v.Form.Place = word
 	for i := range v.People {
-		v.People[i].Name, v.People[i].Position, v.People[i].Unit = name, word, LongTitle
+		v.People[i].Name = name
+		v.People[i].Position = word
+		v.People[i].Unit = LongTitle
 	}
 	for i := range v.InvitationResponses.Rows {
-		v.InvitationResponses.Rows[i].Name, v.InvitationResponses.Rows[i].Answer.Reason, v.InvitationResponses.Rows[i].Answer.Name = name, word, name
+		v.InvitationResponses.Rows[i].Name = name
+		v.InvitationResponses.Rows[i].Answer.Reason = word
+		v.InvitationResponses.Rows[i].Answer.Name = name
 	}
 	for i := range v.Uploads {
-		v.Uploads[i].Name, v.Uploads[i].Item = word+".pdf", "i1"
+		v.Uploads[i].Name = word + ".pdf"
+		v.Uploads[i].Item = "i1"
 	}
 	r := NewFake(v)
 	r.Roster.RoomName = word
 	for i := range r.Roster.People {
-		r.Roster.People[i].Name, r.Roster.People[i].Position, r.Roster.People[i].Unit = name, word, LongTitle
+		r.Roster.People[i].Name = name
+		r.Roster.People[i].Position = word
+		r.Roster.People[i].Unit = LongTitle
 	}
 	for _, list := range [][]agenda.MeetingRow{r.MeetingList.Running, r.MeetingList.Upcoming, r.MeetingList.Past} {
 		for i := range list {

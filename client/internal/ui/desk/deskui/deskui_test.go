@@ -40,7 +40,8 @@ func TestGeneratePIN(t *testing.T) {
 
 func TestRankByUsage(t *testing.T) {
 	people := []device.PersonRow{{Unit: "Sở A"}, {Unit: "Sở Y tế"}, {Unit: "Sở Y tế"}, {}}
-	if got := FieldValuesByFrequency(people, func(p device.PersonRow) string { return p.Unit }, []string{"Sở Nội vụ", "Sở A"}); !slices.Equal(got, []string{"Sở Y tế", "Sở A", "Sở Nội vụ"}) {
+	got := FieldValuesByFrequency(people, func(p device.PersonRow) string { return p.Unit }, []string{"Sở Nội vụ", "Sở A"})
+	if !slices.Equal(got, []string{"Sở Y tế", "Sở A", "Sở Nội vụ"}) {
 		t.Errorf("%q", got)
 	}
 }
@@ -52,7 +53,8 @@ func TestSelectAllNeverDeselects(t *testing.T) {
 	p.Page("", func() {}, widget.Column(0), "")
 	p.searchField.SetText("ha")
 	for range 2 {
-		if p.SelectAll(); len(p.SelectedIDs()) != 2 {
+		p.SelectAll()
+		if len(p.SelectedIDs()) != 2 {
 			t.Errorf("selected %q", p.SelectedIDs())
 		}
 	}

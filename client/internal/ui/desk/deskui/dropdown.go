@@ -24,7 +24,8 @@ type PersonDropDown struct {
 func NewPersonDropDown(label, nobodyLabel string, people []device.PersonRow, selected meeting.PersonID) *PersonDropDown {
 	d := &PersonDropDown{people: append([]device.PersonRow{{Name: nobodyLabel}}, people...)}
 	d.Field = input.NewDropDown(label, display.PersonOptions(d.people), 0, func(i int) {
-		if d.selected = d.people[i].ID; d.OnChanged != nil {
+		d.selected = d.people[i].ID
+		if d.OnChanged != nil {
 			d.OnChanged()
 		}
 	})

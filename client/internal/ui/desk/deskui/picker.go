@@ -59,7 +59,9 @@ func (p *PersonPicker) SelectedIDs() []meeting.PersonID {
 
 // Page returns the picker as a page, with footer as its button. emptyText is shown if there are no people.
 func (p *PersonPicker) Page(title string, onLeave func(), footer fyne.CanvasObject, emptyText string) pane.Page {
-	p.searchField, p.note, p.emptyText = input.NewSearchField("desk.find_name"), widget.NewText("", widget.StyleSecondary), emptyText
+	p.searchField = input.NewSearchField("desk.find_name")
+	p.note = widget.NewText("", widget.StyleSecondary)
+	p.emptyText = emptyText
 	p.searchField.OnChanged = func(string) { p.refreshList() }
 	p.searchField.OnCancelled = onLeave
 	p.table = table.New(table.Column{Title: i18n.T("desk.column_name"), Width: 200, Stretch: 1, Wraps: true}, table.Column{Title: i18n.T("desk.column_position"), Width: 200, Stretch: 2})

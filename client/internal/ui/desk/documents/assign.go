@@ -86,29 +86,36 @@ func (d *Section) openFileAssignmentPage(files []desk.File, fallbackItem meeting
 // only if the user assigns it to an item by hand.
 func (x *fileAssignmentPage) matchFiles(files []desk.File, fallbackItem meeting.ItemID) {
 	find := newFileToItemMatcher(x.section.meeting.View.Items, x.section.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
-	renumbered, sizes := find.withoutFormalities(files), map[string][]int64{}
+	renumbered := find.withoutFormalities(files)
+	sizes := map[string][]int64{}
 	for _, f := range files {
 		p := fileAssignment{file: f, item: find.itemForFile(f)}
 		isRestricted := slices.ContainsFunc(find.items, func(i agenda.ItemRow) bool { return i.ID == p.item && i.Restricted })
 		if renumbered != nil { // a file that is numbered for a restricted item is not moved to where more people read it
 			other := renumbered.itemForFile(f)
-			if p.contradictsNumber = other != p.item && other != ""; p.contradictsNumber && !isRestricted {
+			p.contradictsNumber = other != p.item && other != ""
+			if p.contradictsNumber && !isRestricted {
 				p.item = other
 			}
 		}
 		if chosen, _ := x.section.meeting.FindItem(fallbackItem); chosen.Restricted { // a number in a file name may be a position within this item
-			p.item, p.contradictsNumber, p.isKeptInRestrictedItem = fallbackItem, false, p.item != "" && p.item != fallbackItem
+			p.contradictsNumber = false
+			p.isKeptInRestrictedItem = p.item != "" && p.item != fallbackItem
+			p.item = fallbackItem
 		}
 		if p.item == "" {
-			p.item, p.hasNoMatchingItem = fallbackItem, true
+			p.item = fallbackItem
+			p.hasNoMatchingItem = true
 		}
 		name := strings.ToLower(f.Name)
 		p.isDuplicate = len(sizes[name]) > 0
 		if f.Size >= 0 && slices.Contains(sizes[name], f.Size) {
-			p.item, p.hasNoMatchingItem = "", false
+			p.item = ""
+			p.hasNoMatchingItem = false
 		}
 		sizes[name] = append(sizes[name], f.Size)
-		p.file.Title, p.file.Kind = titleFromFileName(f.Name), find.guessDocumentKind(f.Name)
+		p.file.Title = titleFromFileName(f.Name)
+		p.file.Kind = find.guessDocumentKind(f.Name)
 		x.files = append(x.files, p)
 	}
 }
@@ -182,10 +189,12 @@ func (x *fileAssignmentPage) buildFooter(uploadCount int) fyne.CanvasObject {
 
 // rows returns a row for each listed file, with a drop-down of the agenda items.
 func (x *fileAssignmentPage) rows() (rows []table.Row) {
-	ids, labels := []meeting.ItemID{""}, []string{i18n.T("desk.file_none")}
+	ids := []meeting.ItemID{""}
+	labels := []string{i18n.T("desk.file_none")}
 	for _, i := range x.section.meeting.View.Items {
 		if i.CanReadDocuments {
-			ids, labels = append(ids, i.ID), append(labels, i18n.T("desk.item_line", i.Number, truncateTitle(meetingedit.ItemTitle(i))))
+			ids = append(ids, i.ID)
+			labels = append(labels, i18n.T("desk.item_line", i.Number, truncateTitle(meetingedit.ItemTitle(i))))
 		}
 	}
 	for n, f := range x.files {
@@ -240,7 +249,9 @@ func (x *fileAssignmentPage) assign(fileIndex int, item meeting.ItemID) {
 	}
 	for _, id := range rows {
 		n, _ := strconv.Atoi(id)
-		x.files[n].item, x.files[n].hasNoMatchingItem, x.files[n].isItemChosenByUser = item, false, true
+		x.files[n].item = item
+		x.files[n].hasNoMatchingItem = false
+		x.files[n].isItemChosenByUser = true
 	}
 	x.manualChangeCount++
 	x.section.host.Refresh()

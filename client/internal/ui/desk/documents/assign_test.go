@@ -52,7 +52,8 @@ func BenchmarkManyFiles(b *testing.B) {
 		host.Back()
 	})
 	ui.openFileAssignmentPage(files, "", rejected)
-	list, scroll := desktest.FindAll[*table.Table](w.Canvas())[0], desktest.FindAll[*widget.Scroll](w.Canvas())[0]
+	list := desktest.FindAll[*table.Table](w.Canvas())[0]
+	scroll := desktest.FindAll[*widget.Scroll](w.Canvas())[0]
 	desktest.BenchmarkUIBlockTime(b, "scroll a screen", desktest.MaxUIBlockTime, func(n int) {
 		step := float32(-700)
 		if n%100 >= 50 {

@@ -82,7 +82,8 @@ func (d *Section) BuildDocument(item meeting.ItemID, id meeting.DocumentID) []fy
 	if rules := handling.Summary(doc.Handling); rules != "" {
 		objects = append(objects, deskui.TextLineWithIcon(icons.Lock, rules))
 	}
-	buttons, menu := widget.NewWrappingRow(8), d.Menu(item, id)
+	buttons := widget.NewWrappingRow(8)
+	menu := d.Menu(item, id)
 	for _, action := range menu[:min(len(menu), 2)] {
 		buttons.Add(widget.NewButton(action.Label, widget.ButtonTinted, action.Run).WithIcon(action.Icon))
 	}
@@ -105,7 +106,8 @@ func (d *Section) Menu(item meeting.ItemID, id meeting.DocumentID) (out []widget
 			out = append(out, widget.MenuItem{Icon: icon, Label: label, Run: run})
 		}
 	}
-	v, isOpenToAll := d.meeting.View, !doc.Handling.IsConfidential()
+	v := d.meeting.View
+	isOpenToAll := !doc.Handling.IsConfidential()
 	mayChange := v.CanEdit || v.CanAttachDocuments && doc.AddedAfterClose
 	add(d.options.OnOpenDocument != nil, icons.BookOpen, i18n.T("chair.read"), func() { d.options.OnOpenDocument(d.meeting.ID, item, id) })
 	add(v.CanEdit, icons.Upload, i18n.T("desk.replace"), func() { d.pickNewVersion(item, doc) })

@@ -97,7 +97,9 @@ func TestDocumentShowsSignatures(t *testing.T) {
 		}
 		b.Host.Back()
 		b.Host.Back()
-		b.Fake.SignatureList, b.Fake.SignaturesErr, b.Fake.SignatureCallCount = nil, device.NewError("network"), 0
+		b.Fake.SignatureList = nil
+		b.Fake.SignaturesErr = device.NewError("network")
+		b.Fake.SignatureCallCount = 0
 		b.UI.openDocument("i2", "b")
 		for range 3 {
 			b.Host.Refresh()

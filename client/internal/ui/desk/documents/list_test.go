@@ -17,7 +17,8 @@ func TestDetailsShowRecognitionProgress(t *testing.T) {
 			i18n.T("desk.recognized"):        {Recognized: 5},
 		} {
 			b.Fake.Scans = progress
-			if b.Host.Refresh(); !b.ShowsText(want) {
+			b.Host.Refresh()
+			if !b.ShowsText(want) {
 				t.Errorf("%+v: %q is not shown", progress, want)
 			}
 		}

@@ -115,13 +115,17 @@ func (f *fileToItemMatcher) itemForFileName(name string) meeting.ItemID {
 // withoutFormalities returns a matcher for an office that does not count the opening words when it numbers its files, or nil
 // unless the words of the files' names fit that numbering better.
 func (f *fileToItemMatcher) withoutFormalities(files []desk.File) *fileToItemMatcher {
-	other, skipped, isOpening := *f, 0, true
+	other := *f
+	skipped := 0
+	isOpening := true
 	other.items = slices.Clone(f.items)
 	for n, i := range other.items {
 		whole, sub, isSubItem := strings.Cut(i.Number, ".")
 		number, err := strconv.Atoi(whole)
-		if isOpening = isOpening && i.Kind == meeting.ItemOther && i.SubItemCount == 0; isOpening {
-			other.items[n].Number, skipped = "", skipped+1
+		isOpening = isOpening && i.Kind == meeting.ItemOther && i.SubItemCount == 0
+		if isOpening {
+			other.items[n].Number = ""
+			skipped = skipped + 1
 		} else if err == nil && isSubItem {
 			other.items[n].Number = strconv.Itoa(number-skipped) + "." + sub
 		} else if err == nil {
@@ -184,10 +188,14 @@ func (f *fileToItemMatcher) mostSimilarItem(name string) meeting.ItemID {
 		if common[n] == 0 {
 			continue
 		}
-		shared, x, y := float64(common[n]), float64(size), float64(f.bigramCountPerItem[n])
+		shared := float64(common[n])
+		x := float64(size)
+		y := float64(f.bigramCountPerItem[n])
 		switch like := shared/(x+y) + shared/(2*max(min(x, y), 2)); { // a single bigram is weak evidence
 		case like > best:
-			best, second, found = like, best, i.ID
+			second = best
+			best = like
+			found = i.ID
 		case like > second:
 			second = like
 		}
@@ -219,11 +227,13 @@ func (f *fileToItemMatcher) guessDocumentKind(name string) string {
 	_, rest := splitItemNumber(name)
 	words := splitSyllables(rest)
 	all := " " + strings.Join(words, " ") + " "
-	kind, at := "", len(all)
+	kind := ""
+	at := len(all)
 	for _, k := range f.documentKinds {
 		i := strings.Index(all, k.foldedName)
 		if i >= 0 && (i < at || i == at && len(k.name) > len(kind)) {
-			kind, at = k.name, i
+			kind = k.name
+			at = i
 		}
 	}
 	if kind != "" {

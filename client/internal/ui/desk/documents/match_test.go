@@ -62,7 +62,9 @@ func TestGuessKindAndTitleFromFileName(t *testing.T) {
 		"Nội dung 4.pdf":                        {"", "Nội dung 4"},
 		"Danh sách.pdf":                         {"", "Danh sách"},
 	} {
-		if kind, title := newFileToItemMatcher(nil, lists.Documents()).guessDocumentKind(name), titleFromFileName(name); kind != want[0] || title != want[1] {
+		kind := newFileToItemMatcher(nil, lists.Documents()).guessDocumentKind(name)
+		title := titleFromFileName(name)
+		if kind != want[0] || title != want[1] {
 			t.Errorf("%q: kind %q, title %q, want %q", name, kind, title, want)
 		}
 	}
@@ -112,7 +114,8 @@ func TestFilesThatAreNumberedWithoutTheOpeningWords(t *testing.T) {
 		number := strconv.Itoa(n + 1)
 		items = append(items, agenda.ItemRow{ID: meeting.ItemID(number), Number: number, Title: title, Kind: meeting.ItemReport, CanReadDocuments: true})
 	}
-	items[0].Kind, items[3].Kind = meeting.ItemOther, meeting.ItemOther
+	items[0].Kind = meeting.ItemOther
+	items[3].Kind = meeting.ItemOther
 	for names, want := range map[string]string{
 		"1. Báo cáo KTXH tháng 12.docx|2. Tờ trình (scan).pdf|2. scan0001.pdf": "233",
 		"2. Báo cáo KTXH.docx|3. Tờ trình.pdf|3. Báo cáo thẩm tra.pdf":         "",

@@ -110,7 +110,9 @@ func (u *uploadTracker) updateTotalProgress() {
 		clear(u.fileSizesByUploadID)
 		return
 	}
-	failed, missing, whole := 0, int64(0), int64(0)
+	failed := 0
+	missing := int64(0)
+	whole := int64(0)
 	for _, x := range left {
 		u.fileSizesByUploadID[x.ID] = max(x.TotalBytes, x.SentBytes, 1)
 		missing += u.fileSizesByUploadID[x.ID]
@@ -124,7 +126,8 @@ func (u *uploadTracker) updateTotalProgress() {
 		whole += size
 	}
 	fraction := float32(whole-missing) / float32(whole)
-	u.totalProgressRow.OnCancel, u.totalProgressRow.OnRetry = nil, nil
+	u.totalProgressRow.OnCancel = nil
+	u.totalProgressRow.OnRetry = nil
 	done := len(u.fileSizesByUploadID) - len(left)
 	if failed < len(left) {
 		u.totalProgressRow.OnCancel = u.cancelAll

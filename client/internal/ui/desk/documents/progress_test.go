@@ -22,7 +22,8 @@ func TestCombinedUploadProgress(t *testing.T) {
 		up := func(n int, stage desk.UploadStage, code string) desk.Upload {
 			return desk.Upload{ID: fmt.Sprint(n), Item: "i1", Name: "x.pdf", TotalBytes: 100, Stage: stage, ErrorCode: code}
 		}
-		wait, fail := desk.UploadWaiting, desk.UploadFailed
+		wait := desk.UploadWaiting
+		fail := desk.UploadFailed
 		show(up(1, wait, ""), up(2, wait, ""))
 		if b.ShowsText(i18n.T("desk.all_files", 0, 2)) {
 			t.Error("the total row is shown for two files")
@@ -63,7 +64,9 @@ func TestMissingGlyphsWarning(t *testing.T) {
 		if b.UI.uploads.showsTotalProgress() || len(b.UI.uploads.fileSizesByUploadID) != 0 {
 			t.Error("the finished upload counts as active")
 		}
-		b.Fake.View.Uploads[0].MissingGlyphs, b.Fake.View.Uploads[0].Pages, b.Fake.View.Uploads[0].SubstitutedFonts = false, 12, []string{"Tahoma", ".VnAristote"}
+		b.Fake.View.Uploads[0].MissingGlyphs = false
+		b.Fake.View.Uploads[0].Pages = 12
+		b.Fake.View.Uploads[0].SubstitutedFonts = []string{"Tahoma", ".VnAristote"}
 		b.Host.Refresh()
 		if !b.ShowsText(i18n.T("desk.fonts_replaced", "12", "Tahoma, .VnAristote")) {
 			t.Error("the warning about replaced fonts is not shown")
@@ -81,7 +84,8 @@ func TestSecrecyStampInAnotherItemIsAnnouncedOnce(t *testing.T) {
 			t.Fatal("the warning is not shown")
 		}
 		b.PressButton(i18n.T("common.close"))
-		if b.Host.Refresh(); b.ShowsText(i18n.T("handling.stamp")) {
+		b.Host.Refresh()
+		if b.ShowsText(i18n.T("handling.stamp")) {
 			t.Error("the warning is shown again")
 		}
 	})
@@ -115,7 +119,8 @@ func TestManyUploads(t *testing.T) {
 	for n := range 500 {
 		v.Uploads = append(v.Uploads, desk.Upload{ID: fmt.Sprint(n), Item: "i1", Name: fmt.Sprint(n, ".pdf"), TotalBytes: 100})
 	}
-	v.Uploads[400].Stage, v.Uploads[400].ErrorCode = desk.UploadFailed, "network"
+	v.Uploads[400].Stage = desk.UploadFailed
+	v.Uploads[400].ErrorCode = "network"
 	suite.Run(t, v, func(b harness) {
 		if n := len(desktest.FindAll[*widget.ProgressRow](b.Canvas)); n != maxUploadRows+1 {
 			t.Errorf("%d rows are rendered", n)

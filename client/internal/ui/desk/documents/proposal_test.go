@@ -19,7 +19,9 @@ func viewWithFileNameAsTitle() desk.MeetingEditorView {
 	for i := range docs {
 		docs[i].FileName = "scan.pdf"
 	}
-	docs[0].Title, docs[0].Kind, docs[0].FileName = "TTr du toan", "", "2. TTr_du_toan.docx"
+	docs[0].Title = "TTr du toan"
+	docs[0].Kind = ""
+	docs[0].FileName = "2. TTr_du_toan.docx"
 	return v
 }
 

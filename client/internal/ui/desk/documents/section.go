@@ -122,7 +122,8 @@ func (d *Section) BuildItemNotices(item meeting.ItemID) (objects []fyne.CanvasOb
 
 // AddMenu returns the ways to add documents to an item, or nothing if the user may not.
 func (d *Section) AddMenu(i agenda.ItemRow) (out []widget.MenuItem) {
-	v, picker := d.meeting.View, d.options.FilePicker
+	v := d.meeting.View
+	picker := d.options.FilePicker
 	add := func(isOffered bool, icon icons.Name, key string, run func()) {
 		if isOffered && v.CanAttachDocuments && i.CanReadDocuments {
 			out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: run})
@@ -152,7 +153,8 @@ func (d *Section) attachPicked(i agenda.ItemRow, files []desk.File) {
 func (d *Section) attachFolder(item meeting.ItemID) {
 	d.options.FilePicker.PickFolder(func(files []desk.File) {
 		d.options.FilePicker.UnpackArchives(files, nil, func(files []desk.File, rejected []string, problem string) {
-			if d.meeting.Notice = problem; len(files) > 0 {
+			d.meeting.Notice = problem
+			if len(files) > 0 {
 				d.openFileAssignmentPage(files, item, rejected)
 			}
 		})

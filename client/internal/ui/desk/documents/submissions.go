@@ -59,9 +59,11 @@ func (d *Section) buildDocumentPreparerLines(item meeting.ItemID) []fyne.CanvasO
 	} else if r.Submitter == "" {
 		return nil
 	}
-	icon, key := icons.UserCheck, "approving.from"
+	icon := icons.UserCheck
+	key := "approving.from"
 	if r.Overdue {
-		icon, key = icons.TriangleAlert, "approving.late"
+		icon = icons.TriangleAlert
+		key = "approving.late"
 	}
 	out := []fyne.CanvasObject{deskui.TextLineWithIcon(icon, i18n.T(key, r.SubmitterName, datefmt.Day(r.DueDate)))}
 	if r.SubmissionExpected && d.meeting.View.CanEdit {
@@ -113,9 +115,11 @@ func (d *Section) openReturnSubmissionForm(item meeting.ItemID, submission desks
 // the person is the item's presenter and the date is the meeting's deadline for documents.
 func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 	r := d.submissionsOf(i.ID)
-	from, due := r.Submitter, datefmt.Day(r.DueDate)
+	from := r.Submitter
+	due := datefmt.Day(r.DueDate)
 	if from == "" {
-		from, due = i.ReporterID, form.FormatDate(d.meeting.View.ProposedSubmissionDeadline)
+		from = i.ReporterID
+		due = form.FormatDate(d.meeting.View.ProposedSubmissionDeadline)
 	}
 	f := form.New(d.host, "papers", d.meeting.ID, string(i.ID))
 	until := f.AddInput(i18n.T("approving.due"), i18n.T("desk.date_hint"), due, true, 20)

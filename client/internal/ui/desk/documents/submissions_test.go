@@ -18,7 +18,8 @@ func TestSubmissionActions(t *testing.T) {
 		b.PressButton(i18n.T("approving.accept"))
 		var opened session.DocumentRef
 		b.UI.options.OnOpenFile = func(_ string, file session.DocumentRef) { opened = file }
-		if b.PressButton(i18n.T("approving.look")); opened.Item != "i2" || opened.Hash != "h" {
+		b.PressButton(i18n.T("approving.look"))
+		if opened.Item != "i2" || opened.Hash != "h" {
 			t.Errorf("opened %+v", opened)
 		}
 		b.PressButton(i18n.T("approving.return"))

@@ -193,7 +193,8 @@ func (d *Section) attachFiles(item meeting.ItemID, files []desk.File) {
 	all := make([]fileAssignment, len(files))
 	find := newFileToItemMatcher(nil, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
 	for n, f := range files {
-		f.Title, f.Kind = titleFromFileName(f.Name), find.guessDocumentKind(f.Name)
+		f.Title = titleFromFileName(f.Name)
+		f.Kind = find.guessDocumentKind(f.Name)
 		all[n] = fileAssignment{file: f, item: item}
 	}
 	d.uploadFiles(all)

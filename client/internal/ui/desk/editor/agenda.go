@@ -43,7 +43,10 @@ type agendaView struct {
 
 func newAgendaView(ed *Editor) *agendaView {
 	a := &agendaView{Editor: ed, toolbar: pane.NewComponent(), below: pane.NewComponent(), details: pane.NewComponent(), table: table.New(table.Column{})}
-	a.table.OnActivated, a.table.OnDoubleClick, a.table.Menu, a.table.OnShortcut = a.selectRow, a.openRow, a.rowMenu, a.moveByShortcut
+	a.table.OnActivated = a.selectRow
+	a.table.OnDoubleClick = a.openRow
+	a.table.Menu = a.rowMenu
+	a.table.OnShortcut = a.moveByShortcut
 	a.table.OnCursorMoved = func(id string) {
 		if a.isWide {
 			a.selectRow(id)
@@ -61,7 +64,8 @@ func newAgendaView(ed *Editor) *agendaView {
 	main := widget.NewBar(widget.NewTopMiddleBottomLayout(a.toolbar.Object(), a.scroll, nil))
 	a.content = pane.NewResponsive(func(isWide bool) fyne.CanvasObject {
 		a.isWide = isWide
-		if a.Refresh(); !isWide {
+		a.Refresh()
+		if !isWide {
 			return main
 		}
 		return pane.WithSidebar(main, detailsScroll, detailsWidth)
@@ -71,7 +75,8 @@ func newAgendaView(ed *Editor) *agendaView {
 
 // itemTops returns the top of each item's row, followed by the table's height.
 func (a *agendaView) itemTops(width float32) []float32 {
-	rows, tops := a.table.RowTops(width), make([]float32, 0, len(a.itemRows)+1)
+	rows := a.table.RowTops(width)
+	tops := make([]float32, 0, len(a.itemRows)+1)
 	for _, row := range a.itemRows {
 		tops = append(tops, rows[row])
 	}
@@ -102,7 +107,8 @@ func (a *agendaView) Refresh() {
 }
 
 func (a *agendaView) buildToolbar() fyne.CanvasObject {
-	v, buttons := a.Meeting.View, widget.NewWrappingRow(6)
+	v := a.Meeting.View
+	buttons := widget.NewWrappingRow(6)
 	if v.CanEdit {
 		buttons.Add(widget.NewButton(i18n.T("desk.add_item_short"), widget.ButtonTinted, a.openNewItem).WithIcon(icons.Plus))
 	}
@@ -161,11 +167,13 @@ func (a *agendaView) refreshTable() bool {
 	if reflect.DeepEqual(now, a.drawn) {
 		return false
 	}
-	a.drawn, a.itemRows = now, itemRows
+	a.drawn = now
+	a.itemRows = itemRows
 	a.fillTable(slices.Clone(rows))
 	handles := make([]sortable.Row, len(v.Items))
 	for n, i := range v.Items {
-		if handles[n].ID = string(i.ID); i.Parent != "" {
+		handles[n].ID = string(i.ID)
+		if i.Parent != "" {
 			handles[n].NestingLevel = 1
 		}
 	}
@@ -177,10 +185,12 @@ func (a *agendaView) refreshTable() bool {
 func (a *agendaView) selectRow(id string) {
 	a.Meeting.SelectedItemID, a.selectedDocument = documents.ParseRowID(id)
 	a.table.SetCursor(id)
-	if a.host.Refresh(); a.isWide {
+	a.host.Refresh()
+	if a.isWide {
 		return
 	}
-	item, document := a.Meeting.SelectedItemID, a.selectedDocument
+	item := a.Meeting.SelectedItemID
+	document := a.selectedDocument
 	a.host.PushPanel(func() (any, bool) {
 		return a.detailsModel(), a.Meeting.SelectedItemID == item && a.selectedDocument == document
 	}, func() fyne.CanvasObject {

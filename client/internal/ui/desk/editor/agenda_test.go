@@ -44,7 +44,8 @@ func TestDragMovesItem(t *testing.T) {
 		desktest.RowDragHandle(list, "i3").DragEnd()
 		dragTo("i4", 60, "i2", 0.9)
 		desktest.RowDragHandle(list, "i4").DragEnd()
-		if dragTo("i5", 0, "i1", 0.1); !uitest.OnTablet { // tablets have no Escape key
+		dragTo("i5", 0, "i1", 0.1)
+		if !uitest.OnTablet { // tablets have no Escape key
 			b.Canvas.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
 			if isDropIndicatorVisible(list) {
 				t.Error("the drop indicator is visible after Escape")
@@ -106,7 +107,8 @@ func TestLongAgendaRendersOnlyVisibleRows(t *testing.T) {
 func TestScrollHeightMatchesContent(t *testing.T) {
 	suite.RunWithFake(t, desktest.NewFake(desktest.DraftMeetingView()), fyne.NewSize(360, 640), func(b harness) {
 		list := b.UI.agenda.list
-		s, d := list.Scroll(), fyne.CurrentApp().Driver()
+		s := list.Scroll()
+		d := fyne.CurrentApp().Driver()
 		ends := d.AbsolutePositionForObject(list).Y - d.AbsolutePositionForObject(s.Content).Y + list.HeightFor(list.Size().Width)
 		if have := s.Content.Size().Height; have < ends || have > ends+100 {
 			t.Errorf("content height is %v, but the agenda ends at %v", have, ends)
@@ -197,12 +199,14 @@ func TestAudienceIsVisibleWithoutScrolling(t *testing.T) {
 
 // startDrag drags an item's row to below another, without dropping it.
 func startDrag(b harness, id, below string) {
-	g, card := desktest.RowDragHandle(b.UI.agenda.list, id), desktest.RowDragHandle(b.UI.agenda.list, below)
+	g := desktest.RowDragHandle(b.UI.agenda.list, id)
+	card := desktest.RowDragHandle(b.UI.agenda.list, below)
 	if g == nil || card == nil {
 		return // not visible on this device
 	}
 	d := fyne.CurrentApp().Driver()
-	from, to := d.AbsolutePositionForObject(g), d.AbsolutePositionForObject(card).AddXY(0, card.Size().Height)
+	from := d.AbsolutePositionForObject(g)
+	to := d.AbsolutePositionForObject(card).AddXY(0, card.Size().Height)
 	desktest.DragHandleAlongPath(g, from, fyne.NewPos(from.X+60, to.Y))
 }
 

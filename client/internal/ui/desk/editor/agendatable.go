@@ -48,7 +48,8 @@ func (a *agendaView) buildRows() (rows []table.Row, itemRows []int) {
 }
 
 func (a *agendaView) itemCells(i agenda.ItemRow) []table.Cell {
-	title, note := table.Cell{Text: meetingedit.ItemTitle(i)}, a.documents.MissingCell(i)
+	title := table.Cell{Text: meetingedit.ItemTitle(i)}
+	note := a.documents.MissingCell(i)
 	if i.Restricted {
 		title.Icon = icons.Lock
 	}
@@ -69,7 +70,8 @@ func (a *agendaView) fillTable(rows []table.Row) {
 	a.table.SetColumns(table.Column{Title: i18n.T("desk.column_number"), Width: 52}, table.Column{Title: i18n.T("desk.column_items"), Width: 150, Stretch: 1},
 		table.Column{Title: i18n.T("desk.item_presenter"), Width: 220, Wraps: true}, table.Column{Title: i18n.T("desk.column_minutes"), Width: 62, WideOnly: true},
 		table.Column{Width: 156})
-	if a.table.OnDelete = nil; v.CanEdit {
+	a.table.OnDelete = nil
+	if v.CanEdit {
 		a.table.OnDelete = a.confirmRemoveRow
 	}
 	presenters := newPresenterChoices(a.Meeting.PresenterOrAudienceCandidates(false))
@@ -90,7 +92,8 @@ func (ed *Editor) makeEditable(row *table.Row, presenters presenterChoices) {
 		return func(typed string) (problem string) {
 			ed.changeItem(id, func(f *desk.ItemForm) {
 				edited := *f
-				if problem = parse(&edited, strings.TrimSpace(typed)); problem == "" {
+				problem = parse(&edited, strings.TrimSpace(typed))
+				if problem == "" {
 					*f = edited
 				}
 			})
@@ -119,7 +122,8 @@ func cleanInto(field *string, typed string, minRunes, maxRunes int) (problem str
 
 // parseMinutes stores a typed duration in field, or returns why it is not valid. An empty text means no duration.
 func parseMinutes(field *int, typed string) (problem string) {
-	if typed = strings.TrimSpace(typed); typed != "" && validateMinutes(typed) != "" {
+	typed = strings.TrimSpace(typed)
+	if typed != "" && validateMinutes(typed) != "" {
 		return i18n.T("desk.minutes_range", meeting.MaxMinutes)
 	}
 	*field, _ = strconv.Atoi(typed)
@@ -135,7 +139,8 @@ type presenterChoices struct {
 func newPresenterChoices(people []device.PersonRow) presenterChoices {
 	c := presenterChoices{people: slices.Concat([]device.PersonRow{{Name: i18n.T("desk.no_reporter")}}, people)}
 	for _, o := range display.PersonOptions(c.people) {
-		c.labels, c.details = append(c.labels, o.Label), append(c.details, o.Detail)
+		c.labels = append(c.labels, o.Label)
+		c.details = append(c.details, o.Detail)
 	}
 	return c
 }
@@ -151,7 +156,8 @@ func (ed *Editor) changeItem(id meeting.ItemID, change func(*desk.ItemForm)) {
 		ed.Meeting.ShowCommandResult(device.NewError(meeting.NotFound))
 		return
 	}
-	edited, tracker := desk.ItemFormOf(i), ed.newItemTracker(i)
+	edited := desk.ItemFormOf(i)
+	tracker := ed.newItemTracker(i)
 	change(&edited)
 	ed.Meeting.ShowCommandResult(tracker.Save(edited))
 }

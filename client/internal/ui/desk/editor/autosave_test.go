@@ -46,7 +46,8 @@ func TestConcurrentItemEdits(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.editItem(b.Fake.View.Items[0])
 		test.Type(b.TextFieldAt(0).Focusable(), " - dự thảo")
-		b.Fake.View.Items[0].Title, b.Fake.View.Items[0].Unit = "Báo cáo khác", "Sở Y tế"
+		b.Fake.View.Items[0].Title = "Báo cáo khác"
+		b.Fake.View.Items[0].Unit = "Sở Y tế"
 		b.Host.Refresh()
 		if got := b.TextFieldAt(1).Text(); got != "Sở Y tế" {
 			t.Errorf("the remote unit is not shown: %q", got)

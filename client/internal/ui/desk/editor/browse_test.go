@@ -47,7 +47,8 @@ func TestBuiltInFileBrowser(t *testing.T) {
 func TestBrowseReportsFilesOverTheLimit(t *testing.T) {
 	for _, button := range []string{"desk.add_documents", "desk.add_folder"} {
 		suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-			b.UI.options.FilePicker.Chooser, b.UI.options.FilePicker.LastFolder = desktest.FakeFileDialogWithBrowser{}, "/many"
+			b.UI.options.FilePicker.Chooser = desktest.FakeFileDialogWithBrowser{}
+			b.UI.options.FilePicker.LastFolder = "/many"
 			b.TapCard("Đề án chuyển đổi số")
 			addDocuments(b, button)
 			synctest.Wait()

@@ -46,7 +46,8 @@ func (ed *Editor) NextStep() pane.Step {
 	}
 	step := ed.invitations.NextStep()
 	if step.Run != nil && ed.shownTab != ed.invitationTab { // show the recipients first
-		step.Label, step.Run = i18n.T("desk.step_send"), func() { ed.show(ed.invitationTab) }
+		step.Label = i18n.T("desk.step_send")
+		step.Run = func() { ed.show(ed.invitationTab) }
 	}
 	if n := len(v.PublishProblems); n == 1 {
 		step.Missing = publishProblemText(v.PublishProblems[0])

@@ -26,7 +26,9 @@ func (a *agendaView) detailsModel() any {
 		return model
 	}
 	i, ok := a.Meeting.FindItem(a.Meeting.SelectedItemID)
-	i.UsedTime, i.ExceedsPlannedTime, i.Documents = 0, false, nil
+	i.UsedTime = 0
+	i.ExceedsPlannedTime = false
+	i.Documents = nil
 	return []any{ok, i, a.documents.ItemModel(i.ID), v.CanEdit, v.People}
 }
 
@@ -86,7 +88,8 @@ func (ed *Editor) unitField(i agenda.ItemRow) *input.DropDown {
 func (ed *Editor) audienceField(i agenda.ItemRow) *input.DropDown {
 	field := input.NewDropDown(i18n.T("desk.people"), input.MenuLabels(ed.audienceText(i), i18n.T("desk.audience_choose"), i18n.T("desk.audience_change")), 0, nil)
 	field.OnSelected = func(n int) {
-		if field.SetSelected(0); n == 1 {
+		field.SetSelected(0)
+		if n == 1 {
 			ed.chooseAudience(i.ID)
 		} else if now, ok := ed.Meeting.FindItem(i.ID); ok {
 			ed.editItem(now)

@@ -83,7 +83,8 @@ func TestTypedTextIsKeptAfterErrorOrEscapeKey(t *testing.T) {
 			t.Fatal("Escape left the form without asking")
 		}
 		b.PressButton(i18n.T("desk.stay"))
-		b.Fake.ErrToReturn, b.Fake.RecordedCalls = nil, nil
+		b.Fake.ErrToReturn = nil
+		b.Fake.RecordedCalls = nil
 		b.PressButton(i18n.T("common.done"))
 		b.AssertCalls(description("Phiên họp tháng 12", "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố"))
 		if b.Host.Stack.Depth() != 0 {

@@ -130,13 +130,15 @@ func TestDropFiles(t *testing.T) {
 		b.AssertCalls()
 	})
 	closed := desktest.DraftMeetingView()
-	closed.CanEdit, closed.CanAttachDocuments = false, false
+	closed.CanEdit = false
+	closed.CanAttachDocuments = false
 	suite.Run(t, closed, func(b harness) {
 		b.UI.DropFiles(uris)
 		b.AssertCalls()
 	})
 	suite.Run(t, desktest.EmptyMeetingView(), func(b harness) {
-		if b.UI.DropFiles(uris[:1]); !b.ShowsText(i18n.T("desk.drop_needs_item")) {
+		b.UI.DropFiles(uris[:1])
+		if !b.ShowsText(i18n.T("desk.drop_needs_item")) {
 			t.Error("the drop is ignored silently")
 		}
 	})
@@ -146,9 +148,12 @@ func TestDropFiles(t *testing.T) {
 // before the meeting closed cannot be removed.
 func TestAddDocumentsToClosedMeeting(t *testing.T) {
 	closed := desktest.DraftMeetingView()
-	closed.CanEdit, closed.Phase = false, meeting.Closed
+	closed.CanEdit = false
+	closed.Phase = meeting.Closed
 	scan := closed.Items[0].Documents[0]
-	scan.ID, scan.Title, scan.AddedAfterClose = "scan", "Thông báo kết luận", true
+	scan.ID = "scan"
+	scan.Title = "Thông báo kết luận"
+	scan.AddedAfterClose = true
 	closed.Items[0].Documents = append(slices.Clone(closed.Items[0].Documents), scan)
 	suite.Run(t, closed, func(b harness) {
 		offers := func(rowID, key string) bool {
@@ -210,7 +215,8 @@ func TestFilesPickedForTheOpeningWordsAreReviewedFirst(t *testing.T) {
 	view.Items[0].Kind = meeting.ItemOther
 	suite.Run(t, view, func(b harness) {
 		b.UI.selectItem("i1")
-		if addDocuments(b, "desk.add_documents"); !b.ShowsText(i18n.T("desk.files_sort")) {
+		addDocuments(b, "desk.add_documents")
+		if !b.ShowsText(i18n.T("desk.files_sort")) {
 			t.Errorf("the files are not listed for review; calls = %q", b.Fake.RecordedCalls)
 		}
 	})

@@ -78,9 +78,13 @@ func New(host *pane.Host, id string, services Services, options Options) *Editor
 		MayReadLog: func() bool { return services.Agenda.Meetings().Me.Has(roster.Auditor) }})
 	ed.invitations = invitations.New(m, services.Invitations, invitations.Options{Participants: ed.participants,
 		Checks: ed.checks, OnOpenOfficial: options.OnOpenOfficial})
-	ed.readiness.editor, ed.participants.OnImportPeople = ed, options.OnImportPeople
-	ed.taskReview, ed.agenda = &taskReviewControl{editor: ed}, newAgendaView(ed)
-	ed.agendaTab, ed.peopleTab, ed.invitationTab = ed.newTab(ed.agenda), ed.newTab(ed.participants.NewTab()), ed.newTab(ed.invitations.NewTab())
+	ed.readiness.editor = ed
+	ed.participants.OnImportPeople = options.OnImportPeople
+	ed.agenda = newAgendaView(ed)
+	ed.taskReview = &taskReviewControl{editor: ed}
+	ed.agendaTab = ed.newTab(ed.agenda)
+	ed.peopleTab = ed.newTab(ed.participants.NewTab())
+	ed.invitationTab = ed.newTab(ed.invitations.NewTab())
 	return ed
 }
 
@@ -121,7 +125,8 @@ func (t *tab) Object() fyne.CanvasObject { return t.content }
 
 func (t *tab) Refresh() {
 	ed := t.editor
-	if ed.shownTab = t; t == ed.invitationTab {
+	ed.shownTab = t
+	if t == ed.invitationTab {
 		ed.readiness.fetchIfDue()
 	}
 	t.body.Refresh()

@@ -103,9 +103,11 @@ func validateMinutes(s string) string {
 
 // updateAudienceCard updates the card that shows who may see the agenda item.
 func (x *itemFields) updateAudienceCard() {
-	who, help := i18n.T("desk.audience"), i18n.N("desk.audience_count", len(x.audience))
+	who := i18n.T("desk.audience")
+	help := i18n.N("desk.audience_count", len(x.audience))
 	if x.restrictedOption.SelectedIndex() < 0 {
-		who, help = i18n.T("desk.invited"), i18n.N("desk.invited_count", len(x.audience))
+		who = i18n.T("desk.invited")
+		help = i18n.N("desk.invited_count", len(x.audience))
 	}
 	x.audienceCard.Set(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: who, Subtitle: help, ShowChevron: true})
 }
@@ -128,8 +130,10 @@ func (x *itemFields) readFormValues() desk.ItemForm {
 
 // save saves the valid changes.
 func (x *itemFields) save() error {
-	edited, base := x.readFormValues(), x.editTracker.BaseValue
-	edited.Title, edited.Unit = x.title.ValueOr(base.Title), x.unit.ValueOr(base.Unit)
+	edited := x.readFormValues()
+	base := x.editTracker.BaseValue
+	edited.Title = x.title.ValueOr(base.Title)
+	edited.Unit = x.unit.ValueOr(base.Unit)
 	if x.minutes.ErrorText() != "" {
 		edited.PlannedMinutes = base.PlannedMinutes
 	}
@@ -142,7 +146,8 @@ func (x *itemFields) applyRemoteChanges() {
 	if !ok {
 		return
 	}
-	edited, base := x.readFormValues(), x.editTracker.BaseValue
+	edited := x.readFormValues()
+	base := x.editTracker.BaseValue
 	x.title.ApplyRemoteChange(base.Title, now.Title)
 	x.unit.ApplyRemoteChange(base.Unit, now.Unit)
 	x.minutes.ApplyRemoteChange(minutesText(base.PlannedMinutes), minutesText(now.PlannedMinutes))
@@ -205,7 +210,8 @@ func (ed *Editor) openNewItemForm(f desk.ItemForm, title string) {
 
 // proposeKindFromTitle makes the kind follow the title, until the user chooses another kind.
 func (x *itemFields) proposeKindFromTitle() {
-	proposed, onChanged := x.kind.Selected(), x.title.Field.OnChanged
+	proposed := x.kind.Selected()
+	onChanged := x.title.Field.OnChanged
 	x.title.Field.OnChanged = func(typed string) {
 		if x.kind.Selected() == proposed {
 			proposed = slices.Index(itemKinds, agendatext.KindOf(x.title.Value()))
@@ -219,7 +225,8 @@ func (x *itemFields) proposeKindFromTitle() {
 func (ed *Editor) editItem(i agenda.ItemRow) {
 	x := newItemFields(ed, i.ID, desk.ItemFormOf(i))
 	x.editTracker = ed.newItemTracker(i)
-	x.form.Autosave, x.form.OnModelChange = x.save, x.applyRemoteChanges
+	x.form.Autosave = x.save
+	x.form.OnModelChange = x.applyRemoteChanges
 	x.form.Open(i18n.JoinWithDots(i18n.T("common.edit"), i18n.T("agenda.item", i.Number)), i18n.T("common.done"), x.objects()...)
 }
 
@@ -264,8 +271,14 @@ func runUntilFirstError(commands ...func() error) error {
 // that differ.
 func (ed *Editor) setItem(id meeting.ItemID, current, want desk.ItemForm) error {
 	brief, audience := current, current
-	brief.Title, brief.Unit, brief.Reporter, brief.Kind, brief.PlannedMinutes = want.Title, want.Unit, want.Reporter, want.Kind, want.PlannedMinutes
-	audience.Restricted, audience.Audience, audience.AudienceWiderThanParent = want.Restricted, want.Audience, want.AudienceWiderThanParent
+	brief.Title = want.Title
+	brief.Unit = want.Unit
+	brief.Reporter = want.Reporter
+	brief.Kind = want.Kind
+	brief.PlannedMinutes = want.PlannedMinutes
+	audience.Restricted = want.Restricted
+	audience.Audience = want.Audience
+	audience.AudienceWiderThanParent = want.AudienceWiderThanParent
 	same := sameItem(current, audience)
 	return runUntilFirstError(func() error {
 		if sameItem(current, brief) {

@@ -45,7 +45,8 @@ func (ed *Editor) parseAgenda(pasted string) (items []parsedItem) {
 
 // addItem adds an item at the end of the agenda or of its parent, selects it and records an undo step.
 func (ed *Editor) addItem(f desk.ItemForm) (meeting.ItemID, error) {
-	m, svc := ed.Meeting, ed.services.MeetingAdmin
+	m := ed.Meeting
+	svc := ed.services.MeetingAdmin
 	id, err := svc.AddItem(m.ID, f, "")
 	if err != nil {
 		return "", err
@@ -81,7 +82,8 @@ func (a *agendaView) newQuickAddField() *input.TextField {
 		if err == nil {
 			f.SetText("")
 		}
-		if a.Meeting.ShowCommandResult(err); f.HasFocus() {
+		a.Meeting.ShowCommandResult(err)
+		if f.HasFocus() {
 			a.scroll.ScrollIntoView(f)
 		}
 	}
@@ -107,7 +109,9 @@ func (ed *Editor) openPastePage() {
 			table.Column{Title: i18n.T("desk.column_minutes"), Width: 70}, table.Column{Title: i18n.T("desk.item_unit"), Width: 150, Stretch: 1})}
 	p.addButton = widget.NewButton("", widget.ButtonFilled, p.add).WithIcon(icons.Plus)
 	p.preview.OnSelectionChanged = p.refreshPreview
-	p.text.OnChanged, p.text.OnCancelled, p.text.OnSubmitted = p.parse, ed.host.Back, func(string) { p.add() }
+	p.text.OnChanged = p.parse
+	p.text.OnCancelled = ed.host.Back
+	p.text.OnSubmitted = func(string) { p.add() }
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, ed.host.Back), p.addButton}
 	p.page = pane.ActionLayout(i18n.T("desk.paste_agenda"), ed.host.Back, buttons,
 		widget.Column(0, p.problems.Object(), widget.NewText(i18n.T("desk.paste_agenda_help"), widget.StyleSecondary)), p.text, p.preview)
@@ -124,7 +128,8 @@ func (ed *Editor) openPastePage() {
 
 // parse replaces the preview, and ticks the items that are neither doubtful nor already on the agenda.
 func (p *pastePage) parse(pasted string) {
-	p.items, p.lastErr = p.parseAgenda(pasted), nil
+	p.items = p.parseAgenda(pasted)
+	p.lastErr = nil
 	p.preview.SetRows(p.rows())
 	onAgenda := map[string]bool{}
 	for _, i := range p.Meeting.View.Items {
@@ -171,17 +176,21 @@ func (p *pastePage) rows() []table.Row {
 			title.Icon = icons.ListIndent
 		}
 		presenter := presenters.cell("", func(id meeting.PersonID) {
-			item.presenterID, item.Presenter = id, ""
+			item.presenterID = id
+			item.Presenter = ""
 			p.refreshPreview()
 		})
 		if person, ok := p.Meeting.Participant(item.presenterID); ok {
 			presenter.Text = person.Name
 		} else if item.Doubtful && item.Minutes > 0 {
-			presenter.Text, presenter.Color = i18n.T("desk.paste_break", item.Minutes), theme.NoticeColor
+			presenter.Text = i18n.T("desk.paste_break", item.Minutes)
+			presenter.Color = theme.NoticeColor
 		} else if item.Doubtful {
-			presenter.Text, presenter.Color = i18n.T("desk.paste_doubtful"), theme.SecondaryTextColor
+			presenter.Text = i18n.T("desk.paste_doubtful")
+			presenter.Color = theme.SecondaryTextColor
 		} else if item.Presenter != "" {
-			presenter.Text, presenter.Color = i18n.T("desk.presenter_unknown", item.Presenter), theme.NoticeColor
+			presenter.Text = i18n.T("desk.presenter_unknown", item.Presenter)
+			presenter.Color = theme.NoticeColor
 		}
 		rows[n] = table.Row{ID: strconv.Itoa(n), Cells: []table.Cell{title, presenter,
 			{Text: minutesText(item.Minutes), OnEdit: edit(func(s string) string { return parseMinutes(&item.Minutes, s) })},
@@ -221,7 +230,8 @@ func (p *pastePage) add() {
 		if !item.IsSubItem {
 			parent = id
 		}
-		first, ticked = cmp.Or(first, id), ticked[1:]
+		first = cmp.Or(first, id)
+		ticked = ticked[1:]
 		return nil
 	})
 	p.Meeting.SelectedItemID = cmp.Or(first, p.Meeting.SelectedItemID)

@@ -35,7 +35,8 @@ func fakeBeforeSending() *desktest.Fake {
 }
 
 func acknowledge(b harness, phase meeting.Phase) {
-	b.Fake.View.Phase, b.Fake.View.Status.PendingCommands = phase, 0
+	b.Fake.View.Phase = phase
+	b.Fake.View.Status.PendingCommands = 0
 	b.Host.Refresh()
 	b.Host.Refresh()
 }
@@ -48,7 +49,8 @@ func TestNextStepLeadsFromAnEmptyDraftToSending(t *testing.T) {
 		}
 		b.Fake.View.PublishProblems = b.Fake.View.PublishProblems[1:]
 		b.Host.Refresh()
-		if b.PressButton(i18n.T("desk.step_agenda")); !b.ShowsText(i18n.T("desk.paste_agenda_help")) {
+		b.PressButton(i18n.T("desk.step_agenda"))
+		if !b.ShowsText(i18n.T("desk.paste_agenda_help")) {
 			t.Error("pasting the agenda is not offered")
 		}
 		b.Host.Back()
@@ -56,11 +58,14 @@ func TestNextStepLeadsFromAnEmptyDraftToSending(t *testing.T) {
 		b.Host.Refresh()
 		b.PressButton(i18n.T("desk.step_send"))
 		b.PressButton(i18n.N("desk.step_send_to", 5))
-		if b.AssertCalls(); !b.ShowsText(i18n.T("desk.send_not_ready")) || !b.ShowsText(i18n.N("desk.lacking_uploads", 1)) {
+		b.AssertCalls()
+		if !b.ShowsText(i18n.T("desk.send_not_ready")) || !b.ShowsText(i18n.N("desk.lacking_uploads", 1)) {
 			t.Error("the reason for not sending is not shown")
 		}
-		b.Fake.View.PublishProblems, b.Fake.View.CanPublish = nil, true
-		if b.Host.Refresh(); b.ShowsText(i18n.T("desk.send_not_ready")) {
+		b.Fake.View.PublishProblems = nil
+		b.Fake.View.CanPublish = true
+		b.Host.Refresh()
+		if b.ShowsText(i18n.T("desk.send_not_ready")) {
 			t.Error("the reason is still shown after the upload")
 		}
 	})
@@ -110,13 +115,15 @@ func TestSendingOfflinePromisesNoEmail(t *testing.T) {
 	f.View.Status.ConnState = session.ConnOffline
 	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
 		b.ShowTab("desk.tab_invitation")
-		if b.PressButton(b.UI.NextStep().Label); !b.ShowsText(i18n.T("desk.send_offline")) || b.ShowsText(i18n.N("desk.send_mail", 1)) {
+		b.PressButton(b.UI.NextStep().Label)
+		if !b.ShowsText(i18n.T("desk.send_offline")) || b.ShowsText(i18n.N("desk.send_mail", 1)) {
 			t.Error("the dialog promises e-mails")
 		}
 		b.PressButton(i18n.T("common.send"))
 		f.View.Status.ConnState = session.ConnLive
 		acknowledge(b, meeting.Published)
-		if b.AssertCalls(meeting.Publish{}); b.UI.NextStep().Label != i18n.N("emails.send", 1) {
+		b.AssertCalls(meeting.Publish{})
+		if b.UI.NextStep().Label != i18n.N("emails.send", 1) {
 			t.Errorf("the next step is %q", b.UI.NextStep().Label)
 		}
 	})
@@ -149,14 +156,16 @@ func TestEveryCheckLeadsToItsCure(t *testing.T) {
 		b.AssertCalls(meeting.SetAudience{ID: "i5", Restricted: true, Audience: []meeting.PersonID{"tuan", "lan"}})
 		for _, want := range []meeting.ItemID{"i4", "i5", "i6", "i4"} {
 			b.ShowTab("desk.tab_invitation")
-			if b.TapCard(i18n.N("desk.lacking", 3)); b.UI.Meeting.SelectedItemID != want || b.UI.shownTab != b.UI.agendaTab {
+			b.TapCard(i18n.N("desk.lacking", 3))
+			if b.UI.Meeting.SelectedItemID != want || b.UI.shownTab != b.UI.agendaTab {
 				t.Errorf("selected %q, want %q on the agenda", b.UI.Meeting.SelectedItemID, want)
 			}
 		}
 	})
 	suite.Run(t, desktest.EmptyMeetingView(), func(b harness) {
 		b.ShowTab("desk.tab_invitation")
-		if b.TapCard(i18n.T("desk.lacking_time")); len(desktest.FindAll[*input.TextField](b.Canvas)) != 7 {
+		b.TapCard(i18n.T("desk.lacking_time"))
+		if len(desktest.FindAll[*input.TextField](b.Canvas)) != 7 {
 			t.Error("the details' form is not open")
 		}
 	})
@@ -164,7 +173,8 @@ func TestEveryCheckLeadsToItsCure(t *testing.T) {
 
 func TestRepliesAreCountedAndRemindersSent(t *testing.T) {
 	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
-		if b.ShowTab("desk.tab_invitation"); !b.ShowsText(i18n.T("rsvp.counts", 1, 1, 1, 1)) || !b.ShowsText(i18n.N("desk.unanswered", 1)) {
+		b.ShowTab("desk.tab_invitation")
+		if !b.ShowsText(i18n.T("rsvp.counts", 1, 1, 1, 1)) || !b.ShowsText(i18n.N("desk.unanswered", 1)) {
 			t.Error("the replies are not counted")
 		}
 		b.PressButton(i18n.N("rsvp.remind", 1))
@@ -173,7 +183,8 @@ func TestRepliesAreCountedAndRemindersSent(t *testing.T) {
 		if got := fyne.CurrentApp().Clipboard().Content(); got != "Nguyễn Quốc Bảo, Chánh Thanh tra, Thanh tra thành phố\n" {
 			t.Errorf("copied %q", got)
 		}
-		if b.PressCell("Lê Thu Hà", 4); !b.ShowsText("Lý do sức khỏe") {
+		b.PressCell("Lê Thu Hà", 4)
+		if !b.ShowsText("Lý do sức khỏe") {
 			t.Error("the reason for the absence is not shown")
 		}
 	})
@@ -184,12 +195,14 @@ func TestRefusedAddressCanBeCorrected(t *testing.T) {
 	f.InvitationEmails = desktest.SampleInvitations()
 	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
 		b.ShowTab("desk.tab_invitation")
-		if b.TapCard("Lê Thu Hà"); !b.ShowsText("550 5.1.1 no such user") {
+		b.TapCard("Lê Thu Hà")
+		if !b.ShowsText("550 5.1.1 no such user") {
 			t.Error("the mail server's reply is not shown")
 		}
 		b.PressButton(i18n.T("emails.contact"))
 		b.TextFieldAt(0).SetText("ha.le@hailam")
-		if b.PressButton(i18n.T("common.save")); !b.ShowsText(i18n.T("emails.bad_mail")) {
+		b.PressButton(i18n.T("common.save"))
+		if !b.ShowsText(i18n.T("emails.bad_mail")) {
 			t.Error("an invalid address is accepted")
 		}
 		b.TextFieldAt(0).SetText("ha.le@hailam.gov.vn")
@@ -205,11 +218,13 @@ func TestQueuedEmailsArePolled(t *testing.T) {
 	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
 		gone := protocol.Invitee{Person: "ha", Name: "Lê Thu Hà", Mail: "ha@hailam.gov.vn", State: protocol.EmailRefused, Code: protocol.MailNoServer}
 		f.InvitationEmails = protocol.Invitations{Mail: true, People: []protocol.Invitee{gone}}
-		if desktest.AdvanceTime(invitations.BackgroundPollInterval + time.Second); !b.ShowsText(i18n.T("emails.kind.refused")) {
+		desktest.AdvanceTime(invitations.BackgroundPollInterval + time.Second)
+		if !b.ShowsText(i18n.T("emails.kind.refused")) {
 			t.Error("the abandoned e-mail is not shown")
 		}
 		b.ShowTab("desk.tab_invitation")
-		if b.TapCard("Lê Thu Hà"); !b.ShowsText(i18n.T("emails.late")) || b.ShowsText(i18n.T("emails.why.no_server")) {
+		b.TapCard("Lê Thu Hà")
+		if !b.ShowsText(i18n.T("emails.late")) || b.ShowsText(i18n.T("emails.why.no_server")) {
 			t.Error("the abandoned e-mail is described as being retried")
 		}
 	})
@@ -217,17 +232,21 @@ func TestQueuedEmailsArePolled(t *testing.T) {
 
 func TestUnitDraftIsPassedToTheOffice(t *testing.T) {
 	f := desktest.FakeWithUnits()
-	f.View, f.Units.Me.Person = desktest.ReadyToPublishView(), "hanh"
+	f.View = desktest.ReadyToPublishView()
+	f.Units.Me.Person = "hanh"
 	f.View.IsUnitDraft = true
 	clerk := roster.Person{ID: "clerk", Name: "Phạm Thị Thư", Kind: roster.KindPerson, Roles: roster.RoleList(roster.Secretary)}
-	f.Units.Room.People[clerk.ID], f.Units.Room.People["lan"] = clerk, f.Units.Room.People["lan"].WithRoles()
+	f.Units.Room.People[clerk.ID] = clerk
+	f.Units.Room.People["lan"] = f.Units.Room.People["lan"].WithRoles()
 	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
-		if b.PressButton(i18n.T("desk.step_hand_over")); !b.ShowsText(clerk.Name) || b.ShowsText("Vũ Thị Chi") {
+		b.PressButton(i18n.T("desk.step_hand_over"))
+		if !b.ShowsText(clerk.Name) || b.ShowsText("Vũ Thị Chi") {
 			t.Error("the room's secretaries, and only they, must be offered")
 		}
 		b.Host.Back()
 		f.View.People = append(f.View.People, desk.ParticipantRow{Participant: meeting.Participant{}.WithDetailsOf(clerk).WithRole(meeting.Secretary)})
-		if b.Host.Refresh(); b.UI.NextStep().Run != nil || b.UI.NextStep().Missing != i18n.T("desk.awaits_office", clerk.Name) {
+		b.Host.Refresh()
+		if b.UI.NextStep().Run != nil || b.UI.NextStep().Missing != i18n.T("desk.awaits_office", clerk.Name) {
 			t.Errorf("the author's step is %+v", b.UI.NextStep())
 		}
 		f.Units.Me.Person = clerk.ID

@@ -34,7 +34,8 @@ func (c *readinessCard) isNeeded() bool {
 // fetchIfDue counts the devices again. After a failure the card is hidden, because its numbers would be out of date.
 func (c *readinessCard) fetchIfDue() {
 	if !c.isNeeded() {
-		c.counts, c.fetchedAt = desk.Readiness{}, time.Time{}
+		c.counts = desk.Readiness{}
+		c.fetchedAt = time.Time{}
 		return
 	}
 	if !clock.IsPollDue(&c.fetchedAt, readinessPollInterval) {

@@ -17,7 +17,8 @@ import (
 func TestOverviewCountsDevicesWithAllDocuments(t *testing.T) {
 	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
 		person := string(b.Fake.View.People[0].Person)
-		done, busy := protocol.DeviceReport{Documents: 4, Ready: 4}, protocol.DeviceReport{Documents: 4, Ready: 1, SecondsLeft: 130}
+		done := protocol.DeviceReport{Documents: 4, Ready: 4}
+		busy := protocol.DeviceReport{Documents: 4, Ready: 1, SecondsLeft: 130}
 		b.Fake.RoomDevices.Devices = []protocol.DeviceState{
 			{Person: person, Online: true, DeviceReport: done},
 			{Person: person, Online: true, DeviceReport: busy},

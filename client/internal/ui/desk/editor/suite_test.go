@@ -27,7 +27,8 @@ var suite = desktest.Suite[*Editor](func(f *desktest.Fake) (*Editor, *pane.Host)
 		OnOpenOfficial: func(_ string, ref meeting.OfficialRef) {
 			f.RecordedCalls = append(f.RecordedCalls, "open "+string(ref.Type))
 		}})
-	host.Stack, page.Desk = page.Stack, ed
+	host.Stack = page.Stack
+	page.Desk = ed
 	host.Refresh()
 	return ed, host
 })

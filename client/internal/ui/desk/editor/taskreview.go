@@ -31,13 +31,16 @@ type taskReviewControl struct {
 // fetchIfNeeded fetches the number of open tasks. It fetches again only after a reconnection or when the kind of the
 // meeting changes.
 func (r *taskReviewControl) fetchIfNeeded() {
-	h, v := r.editor.host, r.editor.Meeting.View
-	live, kind := v.Status.ConnState == session.ConnLive, v.Form.Kind
+	h := r.editor.host
+	v := r.editor.Meeting.View
+	live := v.Status.ConnState == session.ConnLive
+	kind := v.Form.Kind
 	if asks := live && (!r.statsFetched || r.meetingKind != kind) && r.isAvailable(); !asks {
 		r.statsFetched = r.statsFetched && live
 		return
 	}
-	r.statsFetched, r.meetingKind = true, kind
+	r.statsFetched = true
+	r.meetingKind = kind
 	pane.Fetch(h, desk.TasksToReview(kind), func(all protocol.TaskStats, err error) {
 		if err != nil || kind != r.meetingKind {
 			return
@@ -70,9 +73,11 @@ func (r *taskReviewControl) button() []fyne.CanvasObject {
 	if !r.isAvailable() || r.openTaskCount == 0 && !exists {
 		return nil
 	}
-	label, icon := i18n.N("desk.review", r.openTaskCount), icons.Plus
+	label := i18n.N("desk.review", r.openTaskCount)
+	icon := icons.Plus
 	if exists {
-		label, icon = i18n.T("desk.review_again"), icons.RefreshCw
+		label = i18n.T("desk.review_again")
+		icon = icons.RefreshCw
 	}
 	b := widget.NewButton(label, widget.ButtonTinted, r.addToAgenda).WithIcon(icon)
 	b.SetEnabled(!r.requestPending && r.editor.Meeting.View.Status.ConnState == session.ConnLive)

@@ -13,7 +13,8 @@ import (
 var openTaskStats = []task.Stats{{Unit: "Sở Tài chính", Month: "2026-10", CompletedOnTimeCount: 4, OpenCount: 3, OverdueCount: 2}, {Unit: "Sở Xây dựng", Month: "2026-11", CompletedLateCount: 1, OpenCount: 2}}
 
 func offerTaskReview(b harness) {
-	b.Fake.TaskStats, b.UI.taskReview.statsFetched = openTaskStats, false
+	b.Fake.TaskStats = openTaskStats
+	b.UI.taskReview.statsFetched = false
 	b.Host.Refresh()
 }
 

@@ -122,7 +122,8 @@ func TestUndoKeepsRemoteChanges(t *testing.T) {
 		b.TextFieldAt(0).SetText("Báo cáo mới")
 		b.TextFieldAt(2).SetText("50")
 		b.PressButton(i18n.T("common.done"))
-		b.Fake.View.Items[0].Title, b.Fake.View.Items[0].Unit = "Báo cáo của người khác", "Sở Y tế"
+		b.Fake.View.Items[0].Title = "Báo cáo của người khác"
+		b.Fake.View.Items[0].Unit = "Sở Y tế"
 		b.Host.Refresh()
 		b.Fake.RecordedCalls = nil
 		b.UI.Undo()
@@ -132,10 +133,13 @@ func TestUndoKeepsRemoteChanges(t *testing.T) {
 
 func TestUndoOfAWrongPresenterRestoresTheAudience(t *testing.T) {
 	view := desktest.DraftMeetingView()
-	view.Items[0].Restricted, view.Items[0].Audience, view.Items[0].ReporterID = true, []meeting.PersonID{"van"}, ""
+	view.Items[0].Restricted = true
+	view.Items[0].Audience = []meeting.PersonID{"van"}
+	view.Items[0].ReporterID = ""
 	suite.Run(t, view, func(b harness) {
 		b.UI.setPresenter("i1", "wrong")
-		if b.UI.Undo(); !slices.Equal(b.Fake.View.Items[0].Audience, []meeting.PersonID{"van"}) {
+		b.UI.Undo()
+		if !slices.Equal(b.Fake.View.Items[0].Audience, []meeting.PersonID{"van"}) {
 			t.Errorf("the audience is %q", b.Fake.View.Items[0].Audience)
 		}
 	})
@@ -145,7 +149,8 @@ func TestInvitingGuestsDoesNotLiftAColleaguesRestriction(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.chooseAudience("i1")
 		b.Fake.View.Items[0].Restricted = true
-		if b.PressButton(i18n.T("common.done")); !b.Fake.View.Items[0].Restricted {
+		b.PressButton(i18n.T("common.done"))
+		if !b.Fake.View.Items[0].Restricted {
 			t.Error("the item is open again")
 		}
 	})
@@ -173,7 +178,8 @@ func TestUndoOfMergedEditsKeepsOtherUsersChange(t *testing.T) {
 		b.PressMenuItem(pageMenu, i18n.T("desk.edit_details"))
 		b.TextFieldAt(2).SetText("Phòng họp C")
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.Fake.View.Form.Title, b.Fake.View.Form.Place = "Phiên họp của người khác", "Phòng họp D"
+		b.Fake.View.Form.Title = "Phiên họp của người khác"
+		b.Fake.View.Form.Place = "Phòng họp D"
 		b.Host.Refresh()
 		b.TextFieldAt(1).SetText("Phiên họp bất thường")
 		b.PressButton(i18n.T("common.done"))
@@ -192,8 +198,10 @@ func TestPublishingIsConfirmedOnlyAfterTheServerAccepts(t *testing.T) {
 			if b.ShowsText(i18n.T("desk.did_publish")) || !b.ShowsText(i18n.T("state.sending")) {
 				t.Error("confirmed before the answer")
 			}
-			b.Fake.View.Status.PendingCommands, b.Fake.View.Phase = 0, phase
-			if b.Host.Refresh(); b.ShowsText(i18n.T("desk.did_publish")) != (phase == meeting.Published) || b.ShowsText(i18n.T("state.sending")) {
+			b.Fake.View.Status.PendingCommands = 0
+			b.Fake.View.Phase = phase
+			b.Host.Refresh()
+			if b.ShowsText(i18n.T("desk.did_publish")) != (phase == meeting.Published) || b.ShowsText(i18n.T("state.sending")) {
 				t.Errorf("wrong notice after the answer; the meeting is %s", phase)
 			}
 		})

@@ -108,9 +108,13 @@ func (p Pages) IndependentLAN() *section.View {
 		declare := func() {
 			r.Load(p.Host, protocol.DeclareIndependentLAN.With(protocol.LANDeclaration{Declared: !status.Declared}), nil)
 		}
-		banner, label, effect := widget.NewBanner(widget.BannerNotice, i18n.T("handling.lan_off"), "", nil), i18n.T("handling.lan_declare"), i18n.T("handling.lan_declare_help")
+		banner := widget.NewBanner(widget.BannerNotice, i18n.T("handling.lan_off"), "", nil)
+		label := i18n.T("handling.lan_declare")
+		effect := i18n.T("handling.lan_declare_help")
 		if status.Declared {
-			banner, label, effect = widget.NewBanner(widget.BannerError, i18n.T("handling.lan_failed"), "", nil), i18n.T("handling.lan_end"), i18n.T("handling.lan_end_help")
+			banner = widget.NewBanner(widget.BannerError, i18n.T("handling.lan_failed"), "", nil)
+			label = i18n.T("handling.lan_end")
+			effect = i18n.T("handling.lan_end_help")
 		}
 		if status.IsActive() {
 			banner = widget.NewBanner(widget.BannerSuccess, i18n.T("handling.lan_on"), "", nil)

@@ -70,14 +70,17 @@ func (p *rulesPage) checkBox(key string, isChecked bool, set func(bool)) fyne.Ca
 
 func (p *rulesPage) build() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
-	title, saveLabel := i18n.T("handling.add"), i18n.T("handling.choose_files")
+	title := i18n.T("handling.add")
+	saveLabel := i18n.T("handling.choose_files")
 	if !p.isNew() {
-		title, saveLabel = i18n.T("handling.title"), i18n.T("common.save")
+		title = i18n.T("handling.title")
+		saveLabel = i18n.T("common.save")
 		objects = append(objects, widget.NewText(p.title, widget.StyleHeading))
 	}
 	if !p.isNew() && p.rules.Grade == "" {
 		objects = append(objects, p.checkBox("handling.protect", p.rules.Watermark, func(on bool) {
-			if p.rules = (meeting.Handling{}); on {
+			p.rules = (meeting.Handling{})
+			if on {
 				p.rules = strictRules
 			}
 		}))
@@ -132,7 +135,8 @@ func (p *rulesPage) buildGrade() []fyne.CanvasObject {
 		return []fyne.CanvasObject{help("refusal.needs_independent_lan")}
 	}
 	return []fyne.CanvasObject{p.checkBox("handling.secret", p.rules.Grade != "", func(on bool) {
-		if p.rules.Grade = ""; on {
+		p.rules.Grade = ""
+		if on {
 			p.rules.Grade = meeting.GradeSecret
 		}
 	}), help("handling.secret_help")}

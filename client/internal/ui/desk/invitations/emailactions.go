@@ -58,12 +58,14 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 		if p.Code != "" && p.ServerReply != "" {
 			objects = append(objects, widget.NewText(i18n.T("emails.server_said", p.ServerReply), widget.StyleSecondary))
 		}
-		key, which := "emails.send_one", protocol.SendInvitations{People: []meeting.PersonID{id}}
+		key := "emails.send_one"
+		which := protocol.SendInvitations{People: []meeting.PersonID{id}}
 		switch {
 		case inv.isCancelled():
 			key = "emails.send_cancel_one"
 		case inv.status.Value.Withdrawn && p.State != "":
-			key, which.Withdraw = "emails.withdraw_again", true
+			key = "emails.withdraw_again"
+			which.Withdraw = true
 		case p.State != "":
 			key = "emails.send_again"
 		}
@@ -116,7 +118,8 @@ func (inv *Pages) editContact(invitee protocol.Invitee) {
 		if seq != inv.latestContactEditNumber || !inv.isShown {
 			return
 		}
-		if inv.status.Err = err; err == nil {
+		inv.status.Err = err
+		if err == nil {
 			inv.openContactForm(invitee, found.Contacts[invitee.Person])
 		}
 		inv.host.Refresh()

@@ -31,7 +31,8 @@ func (inv *Pages) isCancelled() bool { return inv.meeting.View.CancellationReaso
 func (inv *Pages) Update() {
 	inv.isShown = false
 	if v := inv.meeting.View; inv.mailsAfterPublishing && v.Status.PendingCommands == 0 && v.Status.ConnState == session.ConnLive {
-		if inv.mailsAfterPublishing = false; v.Phase != meeting.Draft { // it is a draft again if the server refused
+		inv.mailsAfterPublishing = false
+		if v.Phase != meeting.Draft { // it is a draft again if the server refused
 			inv.meetingDetailsAtLastRequest = invitationFingerprint(v)
 			inv.sendDueEmails()
 		}
@@ -40,7 +41,8 @@ func (inv *Pages) Update() {
 		return
 	}
 	if row := inv.document(); row.State == official.Issued && row.Version != inv.issuedVersion {
-		inv.issuedVersion, inv.meetingDetailsAtLastRequest = row.Version, nil
+		inv.issuedVersion = row.Version
+		inv.meetingDetailsAtLastRequest = nil
 		time.AfterFunc(pollInterval, func() { inv.host.Lifecycle.RunOnMainThread(inv.reloadStatus) }) // its e-mails are queued after the event
 	}
 	inv.reloadIfChanged()
@@ -67,7 +69,8 @@ func (inv *Pages) loadStatus(request protocol.Request[protocol.Invitations], onR
 		if !inv.status.Value.Mail {
 			inv.status.Value.Due = 0
 		}
-		if inv.schedulePoll(inv.status.Revision); onReply != nil {
+		inv.schedulePoll(inv.status.Revision)
+		if onReply != nil {
 			onReply(found)
 		}
 	})

@@ -110,7 +110,8 @@ func TestIssuingTheInvitationReloadsItsEmails(t *testing.T) {
 		b.Fake.OfficialRows = []officialdocs.Row{{Target: officialdocs.Target{Ref: invitationRef, Version: 1}, State: official.Issued}}
 		b.UI.Update()
 		b.Fake.InvitationEmails = desktest.SampleInvitations() // the server queues them after the event
-		if desktest.AdvanceTime(2 * pollInterval); !b.ShowsText(i18n.T("emails.kind.sent")) {
+		desktest.AdvanceTime(2 * pollInterval)
+		if !b.ShowsText(i18n.T("emails.kind.sent")) {
 			t.Error("the e-mails are not shown")
 		}
 	})

@@ -31,7 +31,8 @@ func (inv *Pages) openDocument() { inv.options.OnOpenOfficial(inv.meeting.ID, in
 
 // NextStep returns the step that sends the invitation or its update. If nothing is due, Missing counts the pending replies.
 func (inv *Pages) NextStep() (step pane.Step) {
-	v, status := inv.meeting.View, inv.status.Value
+	v := inv.meeting.View
+	status := inv.status.Value
 	switch {
 	case v.Phase == meeting.Draft && v.CanEdit:
 		return pane.Step{Label: i18n.N("desk.step_send_to", len(inv.invitees())), Run: inv.confirmSending}
@@ -55,12 +56,14 @@ func (inv *Pages) sendDueEmails() { inv.sendInvitationEmails(protocol.SendInvita
 
 // confirmSending lists the recipients by channel, and offers to have the invitation signed and numbered first.
 func (inv *Pages) confirmSending() {
-	v, c := inv.meeting.View, pane.CanvasOf(inv.host.Stack.Object())
+	v := inv.meeting.View
+	c := pane.CanvasOf(inv.host.Stack.Object())
 	if inv.meeting.RefuseSending() {
 		return
 	}
 	isOnline := v.Status.ConnState == session.ConnLive && inv.status.IsLoaded
-	mails, isIssued := isOnline && inv.status.Value.Due > 0, inv.document().State == official.Issued
+	mails := isOnline && inv.status.Value.Due > 0
+	isIssued := inv.document().State == official.Issued
 	column := widget.Column(theme.Gap, widget.NewText(i18n.T("desk.step_send"), widget.StyleHeading))
 	for _, line := range inv.describeSending(isOnline, isIssued) {
 		column.Add(widget.NewText(line, widget.StyleBody))
@@ -90,13 +93,15 @@ func (inv *Pages) confirmSending() {
 }
 
 func (inv *Pages) describeSending(isOnline, isIssued bool) (lines []string) {
-	v, status := inv.meeting.View, inv.status.Value
+	v := inv.meeting.View
+	status := inv.status.Value
 	add := func(applies bool, line string) {
 		if applies {
 			lines = append(lines, line)
 		}
 	}
-	missing, unreachable := inv.countEmails("missing"), 0
+	missing := inv.countEmails("missing")
+	unreachable := 0
 	for _, u := range v.UnitRows {
 		if u.IsUnreachable() {
 			unreachable++

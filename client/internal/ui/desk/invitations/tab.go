@@ -48,7 +48,8 @@ func (inv *Pages) NewTab() pane.Tab {
 	}
 	side := pane.ScrollColumn(t.side.Object())
 	t.content = pane.NewResponsive(func(isWide bool) fyne.CanvasObject {
-		if t.register.SetActions(); isWide {
+		t.register.SetActions()
+		if isWide {
 			return pane.WithSidebar(t.register.Object(), side, sideWidth)
 		}
 		t.register.SetActions(widget.NewButton(i18n.T("desk.send_details"), widget.ButtonTinted, func() {
@@ -63,7 +64,8 @@ func (t *tab) Object() fyne.CanvasObject { return t.content }
 
 func (t *tab) Refresh() {
 	v := t.meeting.View
-	if t.isShown = true; v.Exists {
+	t.isShown = true
+	if v.Exists {
 		t.reloadIfChanged()
 	}
 	t.rows.RebuildIfChanged([]any{invitationFingerprint(v), t.status.Value, v.InvitationResponses, v.UnitRows, v.Phase}, func() fyne.CanvasObject {
@@ -98,7 +100,8 @@ func (t *tab) fillRegister() {
 		rows = append(rows, table.Row{ID: id, Cells: cells[:len(columns)]})
 	}
 	for _, u := range v.UnitRows {
-		channel, named := table.Cell{Text: i18n.T("desk.channel_unit", strings.Join(u.AdminNames, ", "))}, table.Cell{Text: i18n.T("units.not_named")}
+		channel := table.Cell{Text: i18n.T("desk.channel_unit", strings.Join(u.AdminNames, ", "))}
+		named := table.Cell{Text: i18n.T("units.not_named")}
 		if u.IsUnreachable() {
 			channel = table.ChipCell(i18n.T("desk.unit_unreachable"), widget.ChipNegative)
 		} else if len(u.AdminNames) == 0 {
@@ -109,7 +112,8 @@ func (t *tab) fillRegister() {
 		}
 		add(unitPrefix+string(u.ID), table.Cell{Text: u.Name, Icon: icons.Landmark}, table.Cell{}, channel, table.Cell{}, named)
 	}
-	replies, deliveries := t.options.Participants.ReplyCells(), map[meeting.PersonID]protocol.Invitee{}
+	replies := t.options.Participants.ReplyCells()
+	deliveries := map[meeting.PersonID]protocol.Invitee{}
 	for _, p := range t.status.Value.People {
 		deliveries[p.Person] = p
 	}
@@ -196,7 +200,8 @@ func (t *tab) buildProblems() (out []fyne.CanvasObject) {
 
 // buildDocument shows whether the invitation is signed and numbered, and the ways to pass it on by hand.
 func (t *tab) buildDocument() []fyne.CanvasObject {
-	state, buttons := i18n.T("desk.invitation_unsigned"), widget.NewWrappingRow(6)
+	state := i18n.T("desk.invitation_unsigned")
+	buttons := widget.NewWrappingRow(6)
 	switch row := t.document(); row.State {
 	case official.Issued:
 		state = i18n.T("desk.invitation_issued", row.Number)
@@ -215,7 +220,8 @@ func (t *tab) buildDocument() []fyne.CanvasObject {
 		buttons.Add(widget.NewButton(i18n.T("emails.copy"), widget.ButtonPlain, func() { t.copyTextMessage("") }))
 	}
 	more := widget.NewIconButton(icons.Ellipsis, i18n.T("desk.row_actions"), nil).WithoutLabel()
-	more.OnTapped, more.Hidden = func() { widget.ShowMenu(pane.CanvasOf(more), t.menu()...) }, len(t.menu()) == 0
+	more.OnTapped = func() { widget.ShowMenu(pane.CanvasOf(more), t.menu()...) }
+	more.Hidden = len(t.menu()) == 0
 	heading := widget.Row(8, 0, widget.NewText(i18n.T("desk.invitation"), widget.StyleCardTitle), more)
 	return []fyne.CanvasObject{widget.Column(0, heading, widget.NewText(state, widget.StyleSecondary)), buttons}
 }
@@ -226,7 +232,8 @@ func (inv *Pages) menu() (out []widget.MenuItem) {
 			out = append(out, widget.MenuItem{Icon: icon, Label: label, Run: run})
 		}
 	}
-	status, mayMail := inv.status.Value, inv.isAvailable() && !inv.isCancelled()
+	status := inv.status.Value
+	mayMail := inv.isAvailable() && !inv.isCancelled()
 	for _, format := range [][2]string{{"official.draft_pdf", ".pdf"}, {"official.draft_word", ".docx"}} {
 		add(inv.host.Save != nil && inv.document().State != official.Issued, icons.Download, i18n.T(format[0]), func() {
 			inv.recordDocumentCopy()

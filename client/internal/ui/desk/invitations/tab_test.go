@@ -24,7 +24,8 @@ func TestReceivesCellFollowsTheAudiences(t *testing.T) {
 			t.Errorf("%s receives %q, want %q", p.Person, got, want)
 		}
 	}
-	items[4].CanReadDocuments, items[4].Audience = false, nil
+	items[4].CanReadDocuments = false
+	items[4].Audience = nil
 	if got, want := receivesCell(items, meeting.Participant{Person: "lan"}).Text, i18n.T("desk.some_items", "1, 2, 3, 4, 6"); got != want {
 		t.Errorf("with an unknown audience: %q, want %q", got, want)
 	}

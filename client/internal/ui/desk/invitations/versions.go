@@ -71,7 +71,8 @@ func textMessageFor(status protocol.Invitations, person meeting.PersonID) string
 // copyTextMessage copies the short text to the clipboard and records that. It copies at once, because browsers allow
 // that only during a click, and again if the server has recorded a newer text.
 func (inv *Pages) copyTextMessage(person meeting.PersonID) {
-	clipboard, copied := fyne.CurrentApp().Clipboard(), textMessageFor(inv.status.Value, person)
+	clipboard := fyne.CurrentApp().Clipboard()
+	copied := textMessageFor(inv.status.Value, person)
 	clipboard.SetContent(copied)
 	inv.meeting.ShowUndoNotice(i18n.T("desk.copied"))
 	taken := protocol.RecordInvitationCopy{Form: protocol.InvitationAsText, Person: person}

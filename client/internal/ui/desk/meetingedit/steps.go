@@ -35,7 +35,8 @@ func DoEach[T any](m *Session, elements []T, descriptionKey string, do func(T) e
 	}
 	var undo, redo []func() error
 	for _, s := range steps {
-		undo, redo = append(undo, s.Undo), append(redo, s.Redo)
+		undo = append(undo, s.Undo)
+		redo = append(redo, s.Redo)
 	}
 	slices.Reverse(undo)
 	merged := UndoStep{Description: i18n.N(descriptionKey, len(steps)), Redo: m.inSequence(redo)}

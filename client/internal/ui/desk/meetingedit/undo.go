@@ -65,7 +65,8 @@ func (m *Session) ShowUndoNotice(message string) {
 // loses if the server refuses.
 func (m *Session) ShowSent(message string, tookEffect func() bool) {
 	m.ShowUndoNotice(message)
-	m.History.unsentNotice, m.History.tookEffect = i18n.T("state.sending"), tookEffect
+	m.History.unsentNotice = i18n.T("state.sending")
+	m.History.tookEffect = tookEffect
 	m.Reload()
 }
 
@@ -161,11 +162,14 @@ func (m *Session) UndoBanner() fyne.CanvasObject {
 	if h.noticeText() == "" || !m.View.CanEdit {
 		return nil
 	}
-	action, do := "", func() {}
+	action := ""
+	do := func() {}
 	if n := len(h.undoStack); n > 0 && h.FooterMessage == h.undoStack[n-1].Description && h.undoStack[n-1].Undo != nil {
-		action, do = i18n.T("common.undo"), m.Undo
+		action = i18n.T("common.undo")
+		do = m.Undo
 	} else if n := len(h.redoStack); n > 0 && h.FooterMessage == i18n.T("desk.undone", h.redoStack[n-1].Description) {
-		action, do = i18n.T("common.redo"), m.Redo
+		action = i18n.T("common.redo")
+		do = m.Redo
 	}
 	if text := h.noticeText(); text != h.FooterMessage { // the step is still running
 		return widget.NewBanner(widget.BannerNotice, text, action, do)

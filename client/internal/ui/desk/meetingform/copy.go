@@ -44,7 +44,8 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 		updateConflicts()
 		isReady, built := what.refresh()
 		wasReady := ready
-		if ready = isReady; ready && !wasReady && x.formOfAddress.SelectedIndex() == 0 { // the source meeting has just been loaded
+		ready = isReady
+		if ready && !wasReady && x.formOfAddress.SelectedIndex() == 0 { // the source meeting has just been loaded
 			address := mf.services.MeetingAdmin.MeetingEditorView(source.ID).Form.FormOfAddress
 			x.formOfAddress.Set(max(slices.Index(formsOfAddress, address), 0), true)
 		}
@@ -131,7 +132,8 @@ func (x *copyPreviewPanel) refresh() (ready, rebuilt bool) {
 }
 
 func (x *copyPreviewPanel) build() fyne.CanvasObject {
-	n, selected := x.summary, x.selectedOptions()
+	n := x.summary
+	selected := x.selectedOptions()
 	people := i18n.N("next.people", n.PersonCount)
 	if n.HasSeatPlan {
 		people = i18n.N("next.people_and_seats", n.PersonCount)
@@ -151,14 +153,16 @@ func (x *copyPreviewPanel) build() fyne.CanvasObject {
 	var items, documents *form.OptionGroup
 	if n.ItemCount > 0 {
 		items = addCheckBox(i18n.N("next.other_items", n.ItemCount), selected.OtherItems, func(on bool) {
-			if x.chosenOptions[copyOtherItems] = on; documents != nil {
+			x.chosenOptions[copyOtherItems] = on
+			if documents != nil {
 				documents.Set(0, x.selectedOptions().OtherDocuments)
 			}
 		})
 	}
 	if n.DocumentCount > 0 {
 		documents = addCheckBox(i18n.N("desk.copy_documents", n.DocumentCount), selected.OtherDocuments, func(on bool) {
-			x.chosenOptions[copyOtherDocuments], x.chosenOptions[copyOtherItems] = on, true // documents need their items
+			x.chosenOptions[copyOtherDocuments] = on
+			x.chosenOptions[copyOtherItems] = true // documents need their items
 			items.Set(0, true)
 		})
 	}
@@ -216,7 +220,8 @@ func guessNextTitleAndStart(title string, starts, now time.Time) (string, time.T
 			if m[4] != "" {
 				m[4] = strconv.Itoa(moved.Year())
 			}
-			if m[2] = strconv.Itoa(int(moved.Month())); moved.Month() <= time.February { // Decree 30/2020, appendix I
+			m[2] = strconv.Itoa(int(moved.Month()))
+			if moved.Month() <= time.February { // Decree 30/2020, appendix I
 				m[2] = "0" + m[2]
 			}
 			return m[1] + m[2] + m[3] + m[4]

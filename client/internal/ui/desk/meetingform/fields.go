@@ -84,8 +84,11 @@ func (x *meetingFields) timeFields() fyne.CanvasObject {
 // returns false.
 func (x *meetingFields) readFormValues() (desk.MeetingForm, bool) {
 	m, ok := x.readSchedule()
-	m.Title, m.Kind, m.FormOfAddress = x.title.Value(), x.kind.Value(), formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)]
-	m.Body, m.HostUnit = x.body.Selected(), x.hostUnit.Selected()
+	m.Title = x.title.Value()
+	m.Kind = x.kind.Value()
+	m.FormOfAddress = formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)]
+	m.Body = x.body.Selected()
+	m.HostUnit = x.hostUnit.Selected()
 	return m, ok
 }
 
@@ -124,7 +127,8 @@ func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string)
 	if !other {
 		last = first
 	}
-	if to = last.AtMinuteOfDay(end); !to.After(from) {
+	to = last.AtMinuteOfDay(end)
+	if !to.After(from) {
 		return from, to, "to", i18n.T("desk.ends_before")
 	}
 	return from, to, "", ""
@@ -143,7 +147,8 @@ func (x *meetingFields) readValidValues(base desk.MeetingForm) desk.MeetingForm 
 			return m
 		}
 	}
-	if from, to, _, message := parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value()); message == "" {
+	from, to, _, message := parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value())
+	if message == "" {
 		m.Starts, m.Ends = from, to
 	}
 	return m

@@ -66,7 +66,8 @@ func New(host *pane.Host, services Services, onCreated func(id string, lastErr e
 // offers the unfinished items of one of them.
 func (mf *Forms) OpenNewMeetingForm(earlier []agenda.MeetingRow) {
 	x := newMeetingFields(mf, "new", proposedOrganizers(mf.services.RoomAdmin.Org()))
-	unfinished, updateConflicts := newUnfinishedItemsPanel(mf, x, earlier), x.watchConflicts(mf, "", "")
+	unfinished := newUnfinishedItemsPanel(mf, x, earlier)
+	updateConflicts := x.watchConflicts(mf, "", "")
 	x.form.OnModelChange = func() {
 		updateConflicts()
 		unfinished.refresh()
@@ -100,7 +101,8 @@ func (mf *Forms) OpenFromList(v agenda.MeetingsView, isCopy bool) {
 		mf.OpenNewMeetingForm(own(slices.Clone(v.Past)))
 		return
 	}
-	sources, list := own(slices.Concat(v.Past, v.Running, v.Upcoming)), table.NewRegister()
+	sources := own(slices.Concat(v.Past, v.Running, v.Upcoming))
+	list := table.NewRegister()
 	rows := make([]table.Row, len(sources))
 	for i, m := range sources {
 		when := table.Cell{Text: form.FormatDate(m.Starts), SortKey: table.TimeKey(m.Starts)}

@@ -89,7 +89,8 @@ func TestParseTimeRange(t *testing.T) {
 func TestTimeRangeIsLocalised(t *testing.T) {
 	i18n.SetLanguage(i18n.English)
 	defer i18n.SetLanguage(i18n.Vietnamese)
-	if got := i18n.FormatTimeRange(desktest.SampleMeetingStartTime, desktest.SampleMeetingStartTime.Add(time.Hour)); got != "08:00 - 09:00 · Monday, 23/11/2026" {
+	got := i18n.FormatTimeRange(desktest.SampleMeetingStartTime, desktest.SampleMeetingStartTime.Add(time.Hour))
+	if got != "08:00 - 09:00 · Monday, 23/11/2026" {
 		t.Error(got)
 	}
 }
@@ -127,10 +128,12 @@ func TestSuggestionsAppearOnlyForFocusedField(t *testing.T) {
 			t.Fatalf("offered: %q", got)
 		}
 		test.Tap(desktest.FindAll[*form.Suggestion](b.Canvas)[0])
-		if got := b.TextFieldAt(1).Text(); got != "Phiên họp chuyên đề" || b.Canvas.Focused() != b.TextFieldAt(1).Focusable() || visibleSuggestions(b) != nil {
+		got := b.TextFieldAt(1).Text()
+		if got != "Phiên họp chuyên đề" || b.Canvas.Focused() != b.TextFieldAt(1).Focusable() || visibleSuggestions(b) != nil {
 			t.Errorf("taken: %q, still offered %q", got, visibleSuggestions(b))
 		}
-		if test.Type(b.Canvas.Focused(), " 2"); b.TextFieldAt(1).Text() != "Phiên họp chuyên đề 2" {
+		test.Type(b.Canvas.Focused(), " 2")
+		if b.TextFieldAt(1).Text() != "Phiên họp chuyên đề 2" {
 			t.Errorf("typing after a suggestion gives %q", b.TextFieldAt(1).Text())
 		}
 		b.TextFieldAt(1).SetText("")

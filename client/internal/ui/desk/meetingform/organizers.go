@@ -59,7 +59,8 @@ func (x *meetingFields) addOrganizerFields(v admin.OrgView, m desk.MeetingForm, 
 	})
 	x.hostUnit = deskui.NewIDDropDown(i18n.T("units.host"), units, m.HostUnit, deskui.UnitOption(structure, none))
 	wasCouncil := structure.Bodies[m.Body].IsCouncil
-	x.hostUnit.OnChanged, x.body.OnChanged = x.form.ScheduleAutosave, func() {
+	x.hostUnit.OnChanged = x.form.ScheduleAutosave
+	x.body.OnChanged = func() {
 		x.isBodyCleared = x.body.Selected() == ""
 		if unit := structure.Bodies[x.body.Selected()].Unit; unit != "" {
 			x.hostUnit.Select(unit)

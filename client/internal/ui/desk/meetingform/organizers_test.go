@@ -98,7 +98,8 @@ func TestUnitAdministratorChoosesOnlyAmongOwnUnits(t *testing.T) {
 		if x.body.HasChoice() || x.hostUnit.Selected() != "economy" {
 			t.Errorf("bodies are offered: %v; the host is %q", x.body.HasChoice(), x.hostUnit.Selected())
 		}
-		if x.hostUnit.Select("office"); x.hostUnit.Selected() == "office" {
+		x.hostUnit.Select("office")
+		if x.hostUnit.Selected() == "office" {
 			t.Error("another unit is offered")
 		}
 	})

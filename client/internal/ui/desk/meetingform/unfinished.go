@@ -64,7 +64,8 @@ func (p *unfinishedItemsPanel) build(items []desk.UnfinishedItem) fyne.CanvasObj
 		box := form.NewOptionGroup(true, []string{unfinishedItemLabel(i)})
 		box.Set(0, slices.Contains(p.chosen, i.ID))
 		box.OnChange = func() {
-			if p.chosen = slices.DeleteFunc(p.chosen, func(id meeting.ItemID) bool { return id == i.ID }); box.Selected[0] {
+			p.chosen = slices.DeleteFunc(p.chosen, func(id meeting.ItemID) bool { return id == i.ID })
+			if box.Selected[0] {
 				p.chosen = append(p.chosen, i.ID)
 			}
 		}

@@ -53,7 +53,8 @@ func (pp *Pages) withPreset(ids []string, preset rolePreset) (out []meeting.Part
 
 // isChairman reports whether a person is the recorded chairman of the meeting's body.
 func (pp *Pages) isChairman(person device.PersonRow) bool {
-	structure, m := pp.services.RoomAdmin.People().Org, pp.meeting.View.Form
+	structure := pp.services.RoomAdmin.People().Org
+	m := pp.meeting.View.Form
 	day := pp.services.RoomAdmin.Org().Me.Today
 	if !m.Starts.IsZero() {
 		day = org.DateOf(m.Starts)

@@ -12,7 +12,8 @@ import (
 
 // HandoverStep returns the next step of a unit's draft: its author adds a room secretary, who then takes it over.
 func (pp *Pages) HandoverStep() pane.Step {
-	m, v := pp.meeting, pp.services.RoomAdmin.Org()
+	m := pp.meeting
+	v := pp.services.RoomAdmin.Org()
 	isRoomSecretary := func(id meeting.PersonID) bool { return v.Room.People[id].IsSecretary() && !v.Room.Locked[id] }
 	if isRoomSecretary(v.Me.Person) {
 		return pane.Step{Label: i18n.T("desk.step_accept"), Missing: i18n.T("desk.unit_draft"),
@@ -27,7 +28,8 @@ func (pp *Pages) HandoverStep() pane.Step {
 			for _, id := range chosen {
 				row, _ := m.Participant(id)
 				p := row.WithDetailsOf(v.Room.People[id]).WithRole(meeting.Secretary)
-				p.Roles, p.WholeMeetingGuest = slices.DeleteFunc(p.Roles, func(r meeting.Role) bool { return r == meeting.Guest }), false
+				p.Roles = slices.DeleteFunc(p.Roles, func(r meeting.Role) bool { return r == meeting.Guest })
+				p.WholeMeetingGuest = false
 				m.ShowCommandResult(m.Submit(meeting.SetParticipant{Participant: p}))
 			}
 		})

@@ -31,7 +31,8 @@ type listTab struct {
 // NewTab returns the tab that lists the participants. Call it once.
 func (pp *Pages) NewTab() pane.Tab {
 	pp.tab = &listTab{Pages: pp, content: pane.NewSpaceFillingComponent(), toolbar: pane.NewComponent(), notices: pane.NewComponent(), table: table.New(table.Column{})}
-	pp.tab.table.IsSortable, pp.tab.table.Menu = true, pp.tab.menu
+	pp.tab.table.IsSortable = true
+	pp.tab.table.Menu = pp.tab.menu
 	return pp.tab
 }
 
@@ -56,9 +57,13 @@ func (l *listTab) Refresh() {
 func (l *listTab) build(wide bool) fyne.CanvasObject {
 	l.table.SetColumns(table.Column{Title: i18n.T("desk.column_name"), Width: 190, Stretch: 1, Wraps: true}, table.Column{Title: i18n.T("desk.column_position"), Width: 130, Stretch: 2},
 		table.Column{Title: i18n.T("desk.column_role"), Width: 200, Stretch: 1})
-	l.table.OnSelectionChanged, l.table.OnActivated, l.table.OnDelete, l.roster = nil, nil, nil, nil
+	l.table.OnSelectionChanged = nil
+	l.table.OnActivated = nil
+	l.table.OnDelete = nil
+	l.roster = nil
 	if l.meeting.View.CanEdit {
-		l.table.OnSelectionChanged, l.table.OnDelete = l.host.Refresh, l.confirmRemove
+		l.table.OnSelectionChanged = l.host.Refresh
+		l.table.OnDelete = l.confirmRemove
 		l.table.OnActivated = func(id string) {
 			if p, ok := l.meeting.Participant(meeting.PersonID(id)); ok {
 				l.editParticipant(p)
@@ -92,7 +97,8 @@ func (l *listTab) refreshList() bool {
 func (l *listTab) rows() []table.Row {
 	var labels, details []string
 	for _, o := range rolePresetOptions() {
-		labels, details = append(labels, o.Label), append(details, o.Detail)
+		labels = append(labels, o.Label)
+		details = append(details, o.Detail)
 	}
 	rows := make([]table.Row, len(l.meeting.View.People))
 	for i, p := range l.meeting.View.People {
@@ -131,7 +137,8 @@ func (pp *Pages) participants(ids []string) (out []desk.ParticipantRow) {
 
 // buildToolbar builds one row whose height does not depend on the selection, so that selecting moves no row.
 func (l *listTab) buildToolbar() fyne.CanvasObject {
-	v, buttons := l.meeting.View, widget.NewWrappingRow(6)
+	v := l.meeting.View
+	buttons := widget.NewWrappingRow(6)
 	if v.CanEdit && l.roster == nil {
 		buttons.Add(widget.NewButton(i18n.T("desk.add_person"), widget.ButtonTinted, l.addPeople).WithIcon(icons.Plus))
 	}

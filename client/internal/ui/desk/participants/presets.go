@@ -44,7 +44,9 @@ func rolePresetOptions() []input.MenuOption {
 
 // applyTo returns p with the preset's roles instead of its own.
 func (preset rolePreset) applyTo(p meeting.Participant) meeting.Participant {
-	p.Roles, p.Member, p.WholeMeetingGuest = slices.Clone(preset.roles.Roles), preset.roles.Member, preset.roles.WholeMeetingGuest
+	p.Roles = slices.Clone(preset.roles.Roles)
+	p.Member = preset.roles.Member
+	p.WholeMeetingGuest = preset.roles.WholeMeetingGuest
 	p.Chairman = p.Chairman && p.Member
 	if p.Member {
 		p.StandInFor = "" // a member cannot be a stand-in

@@ -32,7 +32,8 @@ func mergeParticipant(current, from, to meeting.Participant, ifUnchanged bool) m
 	current.Roles = slices.Clone(current.Roles)
 	for _, f := range assignableRoles {
 		on := current.HasRole(f)
-		if form.MergeField(&on, from.HasRole(f), to.HasRole(f), ifUnchanged); on == current.HasRole(f) {
+		form.MergeField(&on, from.HasRole(f), to.HasRole(f), ifUnchanged)
+		if on == current.HasRole(f) {
 			continue
 		}
 		if on {
@@ -60,7 +61,9 @@ func (pp *Pages) editParticipant(p desk.ParticipantRow) {
 	x := &participantFields{form: form.New(h, "part", pp.meeting.ID, string(p.Person)), roles: form.NewOptionGroup(true, roleLabels()), isMemberOption: form.NewOptionGroup(true, []string{i18n.T("desk.is_member"), i18n.T("desk.is_chairman")}), standIn: pp.newStandInDropDown(p)}
 	x.editTracker = pp.newEditTracker(p)
 	x.setFormValues(p.Participant)
-	x.roles.OnChange, x.isMemberOption.OnChange, x.standIn.OnChanged = x.form.ScheduleAutosave, x.form.ScheduleAutosave, x.form.ScheduleAutosave
+	x.roles.OnChange = x.form.ScheduleAutosave
+	x.isMemberOption.OnChange = x.form.ScheduleAutosave
+	x.standIn.OnChanged = x.form.ScheduleAutosave
 	x.form.NonTextControlValues = func() any {
 		return []any{slices.Clone(x.roles.Selected), slices.Clone(x.isMemberOption.Selected), x.standIn.Selected()}
 	}
@@ -94,7 +97,10 @@ func (pp *Pages) buildUpdateFromRosterPanel(f *form.Form, p desk.ParticipantRow)
 		f.Flush()
 		part, _ := pp.meeting.Participant(p.Person)
 		want := part.Participant
-		want.Name, want.Position, want.Unit, want.Order = now.Name, now.Position, now.Unit, now.Precedence
+		want.Name = now.Name
+		want.Position = now.Position
+		want.Unit = now.Unit
+		want.Order = now.Precedence
 		err := pp.saveParticipant(want)
 		f.ShowSaveError(err)
 		if err == nil {

@@ -16,7 +16,9 @@ func TestUpdateParticipantNameFromRoster(t *testing.T) {
 		part := b.Fake.View.People[0]
 		for i := range b.Fake.Roster.People {
 			if p := &b.Fake.Roster.People[i]; p.ID == part.Person {
-				p.Name, p.Position, p.Unit = part.Name, part.Position, part.Unit
+				p.Name = part.Name
+				p.Position = part.Position
+				p.Unit = part.Unit
 			}
 		}
 		b.UI.editParticipant(part)
@@ -31,7 +33,8 @@ func TestUpdateParticipantNameFromRoster(t *testing.T) {
 		}
 		b.UI.editParticipant(part)
 		b.PressButton(i18n.T("desk.take_name"))
-		if got := b.Fake.View.People[0].Participant; got.Name != "Trần Minh Khôi Nguyên" || !slices.Equal(got.Roles, part.Roles) || got.Member != part.Member {
+		got := b.Fake.View.People[0].Participant
+		if got.Name != "Trần Minh Khôi Nguyên" || !slices.Equal(got.Roles, part.Roles) || got.Member != part.Member {
 			t.Errorf("the meeting has %+v", got)
 		}
 	})

@@ -54,7 +54,8 @@ func (r *rosterPanel) buildAddControls() fyne.CanvasObject {
 	other.OnTapped = func() { input.Menu{Options: rolePresetOptions(), OnPicked: addAs}.ShowBelow(other) }
 	member := widget.NewButton(i18n.T(rolePresets[0].labelKey), widget.ButtonTinted, func() { addAs(0) })
 	guest := widget.NewButton(i18n.T(rolePresets[1].labelKey), widget.ButtonTinted, func() { addAs(1) })
-	r.addLabel, r.addButtons = widget.NewText("", widget.StyleStrong), []*widget.Button{member, guest, other}
+	r.addLabel = widget.NewText("", widget.StyleStrong)
+	r.addButtons = []*widget.Button{member, guest, other}
 	r.chairmanOffer = pane.NewComponent()
 	return widget.Column(0, widget.Column(8, widget.Row(8, 0, r.addLabel, other), widget.NewWrappingRow(8, member, guest)), r.chairmanOffer.Object())
 }
@@ -63,7 +64,8 @@ func (r *rosterPanel) buildAddControls() fyne.CanvasObject {
 // for an office that has recorded no bodies yet. The result is true if the layout changed.
 func (r *rosterPanel) refreshChairmanOffer() bool {
 	var first device.PersonRow
-	v, selected := r.meeting.View, r.table.Selection()
+	v := r.meeting.View
+	selected := r.table.Selection()
 	leads := func(p desk.ParticipantRow) bool { return p.Chairman || p.HasRole(meeting.Chair) }
 	at := slices.IndexFunc(v.NonParticipants, func(p device.PersonRow) bool { return slices.Contains(selected, string(p.ID)) })
 	if at >= 0 && !slices.ContainsFunc(v.People, leads) && len(r.services.RoomAdmin.People().Org.Bodies) == 0 {
@@ -76,7 +78,8 @@ func (r *rosterPanel) refreshChairmanOffer() bool {
 		return widget.NewButton(i18n.T("desk.members_with_chairman", first.Name), widget.ButtonPlain, func() {
 			people := r.withPreset(r.table.Selection(), rolePresets[0])
 			if len(people) > 0 && people[0].Person == first.ID {
-				people[0].Chairman, people[0].Roles = true, []meeting.Role{meeting.Chair}
+				people[0].Chairman = true
+				people[0].Roles = []meeting.Role{meeting.Chair}
 			}
 			r.addToMeeting(people)
 		})
@@ -113,7 +116,8 @@ func (r *rosterPanel) selectFirstMatch(query string) {
 func (r *rosterPanel) refresh() bool {
 	changed := r.emptyNote.RebuildIfChanged([]any{r.meeting.View.NonParticipants, r.search.Text()}, func() fyne.CanvasObject {
 		rows := r.rows()
-		switch r.table.SetRows(rows); {
+		r.table.SetRows(rows)
+		switch {
 		case len(rows) > 0:
 			return nil
 		case r.search.Text() != "":
@@ -136,7 +140,8 @@ func (r *rosterPanel) refresh() bool {
 
 // rows returns the people who match the search. Selected people follow them, so that a search keeps the selection.
 func (r *rosterPanel) rows() []table.Row {
-	all, selected := r.meeting.View.NonParticipants, r.table.Selection()
+	all := r.meeting.View.NonParticipants
+	selected := r.table.Selection()
 	people := slices.Clone(deskui.SearchPeople(all, r.search.Text()))
 	for _, p := range all {
 		if len(people) < len(all) && slices.Contains(selected, string(p.ID)) && !slices.ContainsFunc(people, func(q device.PersonRow) bool { return q.ID == p.ID }) {

@@ -41,7 +41,8 @@ func replyLabelAndIcon(r meeting.RSVPReply) (label string, icon icons.Name) {
 
 // ReplyCells returns a table cell with the reply of each person who is asked for one. Pressing it shows the details.
 func (pp *Pages) ReplyCells() map[meeting.PersonID]table.Cell {
-	v, cells := pp.meeting.View.InvitationResponses, map[meeting.PersonID]table.Cell{}
+	v := pp.meeting.View.InvitationResponses
+	cells := map[meeting.PersonID]table.Cell{}
 	for _, row := range v.Rows {
 		label, _ := replyLabelAndIcon(row.Answer.Reply)
 		cell := table.ChipCell(label, widget.ChipNeutral)
@@ -61,7 +62,8 @@ func (pp *Pages) ReplyCells() map[meeting.PersonID]table.Cell {
 
 // BuildReplySummary counts the replies, and offers to remind those who have not replied.
 func (pp *Pages) BuildReplySummary() []fyne.CanvasObject {
-	m, v := pp.meeting, pp.meeting.View.InvitationResponses
+	m := pp.meeting
+	v := pp.meeting.View.InvitationResponses
 	counts := i18n.T("rsvp.counts", v.AttendingCount, v.AbsentCount, v.StandInCount, v.UnansweredCount)
 	if at := v.RemindedAt.Local(); !at.IsZero() && v.UnansweredCount > 0 {
 		counts = i18n.Join("\n", counts, i18n.T("rsvp.reminded_at", datefmt.Date(at), datefmt.Time(at)))
@@ -85,7 +87,8 @@ func (pp *Pages) BuildReplySummary() []fyne.CanvasObject {
 
 // replyDetailsText returns a person's position and unit and the details of their reply.
 func replyDetailsText(row desk.InviteeResponseRow) string {
-	a, said := row.Answer, ""
+	a := row.Answer
+	said := ""
 	if a.Reply == meeting.SendsSubstitute {
 		said = i18n.T("rsvp.said_stand_in", i18n.Join(", ", a.Name, a.Position))
 	}
@@ -197,7 +200,8 @@ func (pp *Pages) openReplyForm(row desk.InviteeResponseRow, r meeting.RSVPReply)
 	f.Save = func() error {
 		a := meeting.GiveRSVP{Reply: r, Reason: reason.Value()}
 		if name != nil {
-			a.Name, a.Position = name.Value(), position.Value()
+			a.Name = name.Value()
+			a.Position = position.Value()
 		}
 		err := pp.recordReplyForPerson(row, a)
 		if err == nil {
@@ -224,7 +228,8 @@ func (pp *Pages) openStandInForm(row desk.InviteeResponseRow) {
 			p.Order = min(p.Order+1, roster.MaxOrder)
 		}
 		if absentee, _ := pp.services.RoomAdmin.People().Person(row.ID); absentee.IsOutsider {
-			p.Kind, p.Until = roster.KindOutsider, absentee.Until
+			p.Kind = roster.KindOutsider
+			p.Until = absentee.Until
 		}
 		p.Name, p.Honorific = roster.ParseName(name.Value(), "")
 		p.Honorific = cmp.Or(honorific.Selected(), p.Honorific)
@@ -241,7 +246,8 @@ func (pp *Pages) addStandIn(f *form.Form, anchor fyne.CanvasObject, absentee mee
 	room := pp.services.RoomAdmin.People()
 	post := org.Post{Title: p.Position, Unit: org.Unit{Name: p.Unit}}
 	if unit := room.Org.PostOn(absentee, org.DateOf(f.Now())).Unit; unit.ID != "" {
-		post.Unit, p.Unit = unit, room.Org.PathText(unit.ID)
+		post.Unit = unit
+		p.Unit = room.Org.PathText(unit.ID)
 	}
 	add := func(account roster.Person) {
 		pp.meeting.ShowCommandResult(pp.services.MeetingAdmin.AddStandIn(pp.meeting.ID, absentee, account))

@@ -30,7 +30,8 @@ func TestReplyThatReleasesAStandInIsConfirmed(t *testing.T) {
 	suite.Run(t, v, func(b harness) {
 		b.UI.ReplyCells()["tuan"].OnPress()
 		b.PressButton(i18n.T("rsvp.coming"))
-		if b.AssertCalls(); !b.ShowsText(i18n.T("rsvp.comes_in_person_help", "Phạm Thị Chi")) {
+		b.AssertCalls()
+		if !b.ShowsText(i18n.T("rsvp.comes_in_person_help", "Phạm Thị Chi")) {
 			t.Error("the secretary is not asked")
 		}
 	})

@@ -17,10 +17,12 @@ var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
 
 // openList shows the tab, with the editor's notices.
 func (pp *Pages) openList() {
-	tab, notices := pp.NewTab(), pane.NewComponent()
+	tab := pp.NewTab()
+	notices := pane.NewComponent()
 	content := widget.WithNotices(tab.Object(), notices.Object())
 	refresh := func() bool {
-		if tab.Refresh(); notices.RebuildIfChanged(pp.meeting.NoticesModel(), func() fyne.CanvasObject { return pane.BannerStack(pp.meeting.Notices()) }) {
+		tab.Refresh()
+		if notices.RebuildIfChanged(pp.meeting.NoticesModel(), func() fyne.CanvasObject { return pane.BannerStack(pp.meeting.Notices()) }) {
 			content.Refresh()
 		}
 		return true

@@ -70,10 +70,12 @@ func (pp *Pages) showUnitsToInvite(anchor fyne.CanvasObject) {
 }
 
 func (pp *Pages) invitedUnitTable() fyne.CanvasObject {
-	room, invited := pp.services.RoomAdmin.Org().Room, pp.meeting.View.InvitedUnits
+	room := pp.services.RoomAdmin.Org().Room
+	invited := pp.meeting.View.InvitedUnits
 	var rows []table.Row
 	for _, u := range pp.meeting.View.UnitRows {
-		id, named := u.ID, table.Cell{Text: i18n.Join(", ", u.AttendeeNames...)}
+		id := u.ID
+		named := table.Cell{Text: i18n.Join(", ", u.AttendeeNames...)}
 		if u.IsUnreachable() {
 			named = table.Cell{Text: i18n.T("units.no_admin"), Color: theme.NegativeColor}
 		} else if named.Text == "" {
@@ -89,7 +91,8 @@ func (pp *Pages) invitedUnitTable() fyne.CanvasObject {
 		table.Column{Title: i18n.T("units.named"), Width: 170, Stretch: 1, Wraps: true}, table.Column{Width: 150})
 	t.SetRows(rows)
 	t.OnActivated = func(id string) {
-		unit, day := org.UnitID(id), meeting.Description{Starts: pp.meeting.View.Form.Starts}.Day(pp.host.Now())
+		unit := org.UnitID(id)
+		day := meeting.Description{Starts: pp.meeting.View.Form.Starts}.Day(pp.host.Now())
 		belongs := func(person meeting.PersonID) bool { return room.Org.BelongsTo(person, unit, day) }
 		deskui.PickPeople(pp.host, i18n.T("units.name_attendees"), room, belongs, invited[unit].Attendees, func(people []meeting.PersonID) {
 			pp.meeting.ShowCommandResult(pp.meeting.Submit(meeting.NameAttendees{Unit: unit, People: people}))

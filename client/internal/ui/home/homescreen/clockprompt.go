@@ -29,7 +29,8 @@ func (a *Area) AddClockPrompt() {
 		if !alert.Problem.IsDoubt() {
 			return clockDoubt{}
 		}
-		if clock.UpdateAtNext(time.Minute, time.Unix(0, 0)); showTimes != nil {
+		clock.UpdateAtNext(time.Minute, time.Unix(0, 0))
+		if showTimes != nil {
 			showTimes()
 		}
 		return clockDoubt{alert, mayAnswer}
@@ -41,7 +42,8 @@ func (a *Area) AddClockPrompt() {
 }
 
 func (a *Area) buildClockPanel(d clockDoubt, times fyne.CanvasObject, postpone func()) fyne.CanvasObject {
-	title, help := display.ClockTitle(d.Problem), display.ClockHelp(d.Problem)
+	title := display.ClockTitle(d.Problem)
+	help := display.ClockHelp(d.Problem)
 	var buttons []fyne.CanvasObject
 	if d.mayAnswer {
 		buttons = display.ClockButtons(d.ClockAlert, a.Shell.Confirm, func(call protocol.Call) {

@@ -27,18 +27,22 @@ func TestClockPrompt(t *testing.T) { // [E13] [E16]
 		t.Error("the room's time is not shown")
 	}
 	for i, label := range []string{"Dùng giờ thiết bị", "Giờ phòng họp đúng"} {
-		before, chosen := len(f.RecordedCommands), clock.Now().Add(time.Duration(7*i)*time.Hour)
-		if s.Tap(label); len(f.RecordedCommands) > before || !s.DialogShowsText("có đúng là "+datefmt.TimeAndDate(chosen.Local())) {
+		before := len(f.RecordedCommands)
+		chosen := clock.Now().Add(time.Duration(7*i) * time.Hour)
+		s.Tap(label)
+		if len(f.RecordedCommands) > before || !s.DialogShowsText("có đúng là "+datefmt.TimeAndDate(chosen.Local())) {
 			t.Fatalf("%q does not ask first, with its time", label)
 		}
 		s.TapDialogButton("Đúng")
 	}
 	sent := slices.DeleteFunc(slices.Clone(f.RecordedCommands), func(c string) bool { return !strings.HasPrefix(c, "PUT /v1/clock") })
-	if want := []string{"PUT /v1/clock {Now:" + clock.Now().UTC().Format("2006-01-02T15:04") + "}", "PUT /v1/clock {}"}; !slices.Equal(sent, want) {
+	want := []string{"PUT /v1/clock {Now:" + clock.Now().UTC().Format("2006-01-02T15:04") + "}", "PUT /v1/clock {}"}
+	if !slices.Equal(sent, want) {
 		t.Errorf("sent %q, want %q", sent, want)
 	}
 	f.MeetingsView.Maintenance.Clock.Problem = protocol.ClockSystemDiffers
-	if s.Update(); s.ShowsText("Giờ phòng họp đúng") {
+	s.Update()
+	if s.ShowsText("Giờ phòng họp đúng") {
 		t.Error("a mere warning interrupts the work")
 	}
 }

@@ -13,7 +13,9 @@ import (
 
 // newDayLabel shows a weekday above the day of the month, for CardData.Leading. All labels have the same width.
 func newDayLabel(day time.Time) fyne.CanvasObject {
-	weekday, style, width := i18n.FormatWeekday(day), widget.StyleSmall.Colored(theme.SecondaryTextColor).Centered(), float32(0)
+	weekday := i18n.FormatWeekday(day)
+	style := widget.StyleSmall.Colored(theme.SecondaryTextColor).Centered()
+	width := float32(0)
 	for i := range 7 {
 		width = max(width, style.Measure(i18n.FormatWeekday(day.AddDate(0, 0, i))).Width+2)
 	}

@@ -44,7 +44,8 @@ type homeModel struct {
 
 // Model implements shell.View.
 func (v *Page) Model() any {
-	meetings, reading := v.Agenda.Meetings(), v.Agenda.ReadingList()
+	meetings := v.Agenda.Meetings()
+	reading := v.Agenda.ReadingList()
 	v.data = homeModel{Office: v.Shell.RoomName(), Meetings: meetings, Inbox: v.Inbox(meetings),
 		Next: v.loadNextMeeting(meetings.Next(), reading.PriorityDocuments), HasWaitingBar: v.Shell.HasFooter()}
 	v.data.IsWide = v.Shell.Window.Canvas().Size().Width >= theme.Scaled(pane.MinWidthForSidebar)
@@ -114,7 +115,8 @@ var greetingKeys = map[roster.Honorific]string{roster.Sir: "home.greeting_sir", 
 // greeting uses the form of address of the next meeting, or else of the last one. A guest, and a person
 // without meetings, gets their recorded honorific or none.
 func (v *Page) greeting() string {
-	me, m := v.data.Meetings.Me, v.data.Next
+	me := v.data.Meetings.Me
+	m := v.data.Next
 	if past := v.data.Meetings.Past; m.ID == "" && len(past) > 0 {
 		m.MeetingRow = past[0]
 	}

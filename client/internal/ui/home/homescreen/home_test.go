@@ -37,13 +37,15 @@ func TestEmptyListExplainsHowToCreateMeeting(t *testing.T) {
 
 func TestStatisticsAreOfferedToChairsAndSecretaries(t *testing.T) {
 	for role, want := range map[meeting.Role]bool{meeting.Chair: true, meeting.Secretary: true, meeting.Guest: false} {
-		f, options := screentest.SignedInFake(), screentest.VietnameseOptions(1)
+		f := screentest.SignedInFake()
+		options := screentest.VietnameseOptions(1)
 		f.MeetingsView = agenda.MeetingsView{Me: screentest.SampleUser, Loaded: true, Past: []agenda.MeetingRow{{ID: "m", Title: "Phiên họp", PhaseKey: "phase.closed", Roles: []meeting.Role{role}}}}
 		options.Consoles.Statistics = func(shell.NavigationCallbacks) shell.Console { return nil }
 		if got := screentest.New(t, f, options, screentest.TabletSize).OpenPlace("statistics"); got != want {
 			t.Errorf("%s: the button is shown: %v", role, got)
 		}
-		if f.MeetingsView.Me.Roles = roster.RoleList(roster.Leader); !screentest.New(t, f, options, screentest.TabletSize).OpenPlace("statistics") {
+		f.MeetingsView.Me.Roles = roster.RoleList(roster.Leader)
+		if !screentest.New(t, f, options, screentest.TabletSize).OpenPlace("statistics") {
 			t.Error("a leader of the office has no statistics")
 		}
 	}
@@ -85,7 +87,8 @@ func TestMeetingAndDocumentNeedNoScrolling(t *testing.T) {
 func TestWithdrawnDocumentsHaveNoCover(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.MeetingView.Items = f.MeetingView.Items[1:2]
-	f.MeetingView.Items[0].Documents[0].IsErased, f.MeetingView.Items[0].Documents[1].WithheldCode = true, protocol.CodeRecalled
+	f.MeetingView.Items[0].Documents[0].IsErased = true
+	f.MeetingView.Items[0].Documents[1].WithheldCode = protocol.CodeRecalled
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if m := s.TopView().(*Page).data.Next; len(m.Covers)+m.DocumentCount > 0 {
 		t.Errorf("%+v", m)
@@ -96,7 +99,8 @@ func TestRestrictedItemHasCoversOnlyWhileCurrent(t *testing.T) {
 	for _, isCurrent := range []bool{false, true} {
 		f := screentest.SignedInFake()
 		f.MeetingView.Items = f.MeetingView.Items[1:2]
-		f.MeetingView.Items[0].Restricted, f.MeetingView.Items[0].IsCurrent = true, isCurrent
+		f.MeetingView.Items[0].Restricted = true
+		f.MeetingView.Items[0].IsCurrent = isCurrent
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 		if n := len(s.TopView().(*Page).data.Next.Covers); (n > 0) != isCurrent {
 			t.Errorf("current: %t, %d covers", isCurrent, n)
@@ -107,7 +111,9 @@ func TestRestrictedItemHasCoversOnlyWhileCurrent(t *testing.T) {
 func TestOnlyAMemberOfACouncilIsGreetedAsADeputy(t *testing.T) {
 	for isMember, want := range map[bool]string{true: "Kính chào đại biểu Đặng", false: "Kính chào bà Đặng"} {
 		f := screentest.SignedInFake()
-		f.MeetingsView.Me.Honorific, f.MeetingView.FormOfAddress, f.MeetingView.Me.Member = roster.Madam, meeting.Deputy, isMember
+		f.MeetingsView.Me.Honorific = roster.Madam
+		f.MeetingView.FormOfAddress = meeting.Deputy
+		f.MeetingView.Me.Member = isMember
 		if !screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize).ShowsText(want) {
 			t.Errorf("no greeting %q", want)
 		}
@@ -123,13 +129,15 @@ func TestGreeting(t *testing.T) {
 	}
 	for role, want := range map[meeting.Role]string{meeting.Chair: "Kính chào đồng chí Đặng", meeting.Guest: "Kính chào bà Đặng"} {
 		f := screentest.SignedInFake()
-		f.MeetingsView.Me.Honorific, f.MeetingsView.Running[0].Roles = roster.Madam, []meeting.Role{role}
+		f.MeetingsView.Me.Honorific = roster.Madam
+		f.MeetingsView.Running[0].Roles = []meeting.Role{role}
 		if !screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize).ShowsText(want) {
 			t.Errorf("%s is not greeted with %q", role, want)
 		}
 	}
 	f := screentest.SignedInFake()
-	f.MeetingsView.Me.Honorific, f.MeetingView.Me.WholeMeetingGuest = roster.Madam, true
+	f.MeetingsView.Me.Honorific = roster.Madam
+	f.MeetingView.Me.WholeMeetingGuest = true
 	if !screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize).ShowsText("Kính chào bà Đặng") {
 		t.Error("a guest of the whole meeting does not get the recorded form of address")
 	}
@@ -138,11 +146,13 @@ func TestGreeting(t *testing.T) {
 func TestEmptyInboxDoesNotContradictTheWaitingBar(t *testing.T) {
 	f := screentest.SignedInFake()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	if s.Pop(); !s.ShowsText(i18n.T("inbox.none")) {
+	s.Pop()
+	if !s.ShowsText(i18n.T("inbox.none")) {
 		t.Fatal("the inbox is not empty")
 	}
 	f.ReaderView.Waiting = screentest.SampleWaiting()
-	if s.Update(); s.ShowsText(i18n.T("inbox.none")) {
+	s.Update()
+	if s.ShowsText(i18n.T("inbox.none")) {
 		t.Error("home says that nothing waits")
 	}
 }

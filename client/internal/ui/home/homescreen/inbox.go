@@ -148,9 +148,11 @@ func (a *Area) inboxCards(rows []inbox.Row, today time.Time) (out []fyne.CanvasO
 			Subtitle: i18n.T("inbox.none_help")}, nil))
 	}
 	for _, r := range rows {
-		kind, data := inboxKinds[r.Kind], widget.CardData{ClampsTitle: true, Chips: inboxChips(r, today), ChipsBelow: a.Shell.IsCompact()}
+		kind := inboxKinds[r.Kind]
+		data := widget.CardData{ClampsTitle: true, Chips: inboxChips(r, today), ChipsBelow: a.Shell.IsCompact()}
 		if r.Official.Meeting != "" {
-			r.Title, data.Subtitle = display.OfficialName(r.Official.Row), r.Source // only the meeting distinguishes two minutes
+			r.Title = display.OfficialName(r.Official.Row)
+			data.Subtitle = r.Source // only the meeting distinguishes two minutes
 		}
 		if r.Refused.Meeting != "" {
 			r.Source = a.findMeeting(r.Refused.Meeting).Title
@@ -158,8 +160,11 @@ func (a *Area) inboxCards(rows []inbox.Row, today time.Time) (out []fyne.CanvasO
 		if r.More > 0 {
 			r.Title = i18n.N("inbox.documents", r.More+1)
 		}
-		if data.Title = i18n.Join(": ", i18n.T(kind.verbKey), r.Title); !a.Shell.IsCompact() {
-			data.Badge.Icon, data.Subtitle, data.ShowChevron = kind.icon, r.Source, true
+		data.Title = i18n.Join(": ", i18n.T(kind.verbKey), r.Title)
+		if !a.Shell.IsCompact() {
+			data.Badge.Icon = kind.icon
+			data.Subtitle = r.Source
+			data.ShowChevron = true
 		}
 		data.Subtitle = display.Truncate(data.Subtitle, 90)
 		out = append(out, widget.NewCard(data, func() { kind.open(a, r) }))

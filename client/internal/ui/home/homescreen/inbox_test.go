@@ -35,7 +35,8 @@ func either[T any](waits bool, open, done T) T {
 }
 
 func taskCase(title string, open tasks.TaskRow, finish func(*tasks.TaskRow)) inboxCase {
-	open.ID, open.Description = "t", "X\nChi tiết"
+	open.ID = "t"
+	open.Description = "X\nChi tiết"
 	done := open
 	finish(&done)
 	return inboxCase{title, "*taskscreen.taskPage", func(f *screentest.Fake, waits bool) {
@@ -88,19 +89,23 @@ var inboxCases = []inboxCase{
 		f.Submissions[0].Awaited = waits
 	}},
 	{"Xem cảnh báo", "*shell.ConsoleView", func(f *screentest.Fake, waits bool) {
-		f.MeetingsView.Me.Roles, f.MeetingsView.Maintenance.AuditAlert = roster.RoleList(roster.Auditor), waits
+		f.MeetingsView.Me.Roles = roster.RoleList(roster.Auditor)
+		f.MeetingsView.Maintenance.AuditAlert = waits
 	}},
 	{"Thiết lập lần đầu", "*shell.ConsoleView", func(f *screentest.Fake, waits bool) {
-		f.MeetingsView.CanAdminister, f.MeetingsView.NeedsSetup = true, waits
+		f.MeetingsView.CanAdminister = true
+		f.MeetingsView.NeedsSetup = waits
 	}},
 	{"Duyệt đề nghị xuất", "*shell.ConsoleView", func(f *screentest.Fake, waits bool) {
-		f.MeetingsView.Me.Roles, f.MeetingsView.ExportRequests = roster.RoleList(roster.Leader), either(waits, 1, 0)
+		f.MeetingsView.Me.Roles = roster.RoleList(roster.Leader)
+		f.MeetingsView.ExportRequests = either(waits, 1, 0)
 	}},
 	{"Trả lời đề nghị tham gia: UBND tỉnh", "dialog", func(f *screentest.Fake, waits bool) {
 		f.MeetingsView.RoomRequests = either(waits, []protocol.RoomRequest{{Room: "tinh", Name: "UBND tỉnh"}}, nil)
 	}},
 	{"Tiếp nhận dự thảo", "*agendascreen.Page", func(f *screentest.Fake, waits bool) {
-		f.MeetingsView.CanCreate, f.MeetingsView.Upcoming[0].IsUnitDraft = waits, true // its author does not get the row
+		f.MeetingsView.CanCreate = waits
+		f.MeetingsView.Upcoming[0].IsUnitDraft = true // its author does not get the row
 	}},
 	{"Nội dung không được ghi nhận: Sửa số liệu", "dialog", func(f *screentest.Fake, waits bool) {
 		f.Refused = either(waits, []drafts.RefusedText{{Code: string(meeting.BadState), Text: "Sửa số liệu\nở mục 2"}}, nil)
@@ -129,8 +134,11 @@ var inboxCases = []inboxCase{
 func TestInboxRowAppearsLeadsToItsStepAndLeaves(t *testing.T) {
 	for _, c := range inboxCases {
 		t.Run(c.title, func(t *testing.T) {
-			f, o, ballot := screentest.SignedInFake(), screentest.VietnameseOptions(1), &screentest.FakeBallotOverlay{}
-			o.Consoles.Ballot, o.Consoles.Administration = ballot.Factory, func(string, fyne.Window, shell.NavigationCallbacks) shell.Console { return nil }
+			f := screentest.SignedInFake()
+			o := screentest.VietnameseOptions(1)
+			ballot := &screentest.FakeBallotOverlay{}
+			o.Consoles.Ballot = ballot.Factory
+			o.Consoles.Administration = func(string, fyne.Window, shell.NavigationCallbacks) shell.Console { return nil }
 			o.Consoles.Statistics = func(shell.NavigationCallbacks) shell.Console { return nil }
 			c.set(f, true)
 			s := screentest.New(t, f, o, screentest.TabletSize)
@@ -149,7 +157,8 @@ func TestInboxRowAppearsLeadsToItsStepAndLeaves(t *testing.T) {
 				t.Errorf("it opens %s, want %s", got, c.opens)
 			}
 			c.set(f, false)
-			if s.OpenPlace(shell.PlaceHome); !s.ShowsText(i18n.T("inbox.none")) || count() != 0 {
+			s.OpenPlace(shell.PlaceHome)
+			if !s.ShowsText(i18n.T("inbox.none")) || count() != 0 {
 				t.Error("the row stays")
 			}
 		})
@@ -168,7 +177,8 @@ func TestLongInboxHasItsOwnPage(t *testing.T) {
 	f := screentest.FakeWithNewDocuments()
 	f.UpdateEntries = slices.Repeat(f.UpdateEntries, 3)
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	if s.Tap("Xem tất cả · 12"); len(screentest.FindAll[*widget.Card](s)) != 12 {
+	s.Tap("Xem tất cả · 12")
+	if len(screentest.FindAll[*widget.Card](s)) != 12 {
 		t.Error("not all rows are listed")
 	}
 }

@@ -54,7 +54,9 @@ type meetingsPage struct {
 func (v *meetingsPage) Title() string { return i18n.T("meetings.title") }
 
 func (v *meetingsPage) Model() any {
-	v.view, v.submissions, v.canTakeOver = v.Agenda.Meetings(), v.requestedSubmissions(), len(v.Admin.TakeoverCandidates()) > 0
+	v.view = v.Agenda.Meetings()
+	v.submissions = v.requestedSubmissions()
+	v.canTakeOver = len(v.Admin.TakeoverCandidates()) > 0
 	if v.tab == submissionsTab && len(v.submissions) == 0 {
 		v.tab = listTab
 	}
@@ -70,7 +72,8 @@ func (v *meetingsPage) Draw() fyne.CanvasObject {
 	}
 	if desk := v.deskButton(v.view); desk != nil {
 		earlier := widget.NewButton(i18n.T("desk.from_earlier"), widget.ButtonTinted, func() { v.OpenNewMeeting(true) })
-		if h.Actions = append(h.Actions, earlier, desk); v.canTakeOver {
+		h.Actions = append(h.Actions, earlier, desk)
+		if v.canTakeOver {
 			h.Menu = []widget.MenuItem{{Icon: icons.UserCheck, Label: i18n.T("takeover.title"), Run: v.openTakeover}}
 		}
 	}
@@ -105,7 +108,8 @@ func (v *meetingsPage) buildPast() []fyne.CanvasObject {
 		return v.meetingCards(v.view.Past...)
 	}
 	out := filterChoices(v.view.Past, v.filter, func(f reader.MeetingFilter) {
-		v.filter, v.maxPast = f, pastMeetingsPageSize
+		v.filter = f
+		v.maxPast = pastMeetingsPageSize
 		v.Shell.Redraw()
 	})
 	rows := slices.DeleteFunc(slices.Clone(v.view.Past), func(m agenda.MeetingRow) bool { return !v.filter.Matches(m.Kind, m.Starts) })
@@ -157,7 +161,8 @@ func (a *Area) meetingCards(rows ...agenda.MeetingRow) (out []fyne.CanvasObject)
 			data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.T(roleTranslationKey(role)))
 		}
 		if m.CancellationReason != "" {
-			data.Badge.Icon, data.Subtitle = icons.X, i18n.Join("\n", data.Subtitle, i18n.T("rsvp.because", m.CancellationReason))
+			data.Badge.Icon = icons.X
+			data.Subtitle = i18n.Join("\n", data.Subtitle, i18n.T("rsvp.because", m.CancellationReason))
 		}
 		if m.Unseen {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.new"), widget.ChipAccent))

@@ -31,11 +31,15 @@ type nextMeeting struct {
 // loadNextMeeting takes the covers from the current item, then one from each item with priority documents,
 // then in the agenda's order. A restricted item has covers only while it is current, because guests may see the screen.
 func (a *Area) loadNextMeeting(row agenda.MeetingRow, priority []agenda.ReadingListEntry) nextMeeting {
-	out, m := nextMeeting{MeetingRow: row}, a.Agenda.Meeting(row.ID)
+	out := nextMeeting{MeetingRow: row}
+	m := a.Agenda.Meeting(row.ID)
 	if row.ID == "" || !row.IsInCurrentRoom() || !m.Exists {
 		return out
 	}
-	out.FormOfAddress, out.IsMember, out.IsGuest, out.ItemCount = m.FormOfAddress, m.Me.Member, m.Me.IsGuest(), 0
+	out.FormOfAddress = m.FormOfAddress
+	out.IsMember = m.Me.Member
+	out.IsGuest = m.Me.IsGuest()
+	out.ItemCount = 0
 	var documents []agenda.DocumentRow
 	isRestricted := map[meeting.ItemID]bool{}
 	for _, i := range m.Items {
@@ -51,7 +55,8 @@ func (a *Area) loadNextMeeting(row agenda.MeetingRow, priority []agenda.ReadingL
 			continue
 		}
 		documents = append(documents, i.Documents...)
-		if out.VoteCount += len(i.Votes); i.Kind == meeting.ItemVote && len(i.Votes) == 0 {
+		out.VoteCount += len(i.Votes)
+		if i.Kind == meeting.ItemVote && len(i.Votes) == 0 {
 			out.VoteCount++
 		}
 	}
@@ -65,7 +70,8 @@ func (a *Area) loadNextMeeting(row agenda.MeetingRow, priority []agenda.ReadingL
 		if !isRestricted[d.Item] {
 			out.addCovers(d)
 		}
-		if out.DocumentCount++; d.HasOpenedLatest() {
+		out.DocumentCount++
+		if d.HasOpenedLatest() {
 			out.OpenedCount++
 		}
 	}
@@ -83,20 +89,26 @@ func (m *nextMeeting) addCovers(documents ...agenda.DocumentRow) {
 
 // withoutProgress keeps downloads and the presenter's page turns from redrawing the screen.
 func withoutProgress(d agenda.DocumentRow) agenda.DocumentRow {
-	d.Progress, d.PresentedPage = session.DownloadProgress{}, 0
+	d.Progress = session.DownloadProgress{}
+	d.PresentedPage = 0
 	return d
 }
 
 func (v *Page) buildNextMeeting() fyne.CanvasObject {
-	m, isCompact := v.data.Next, v.Shell.IsCompact()
-	isRunning, label := agenda.IsSittingInProgress(m.Phase), i18n.T("home.open_documents")
+	m := v.data.Next
+	isCompact := v.Shell.IsCompact()
+	isRunning := agenda.IsSittingInProgress(m.Phase)
+	label := i18n.T("home.open_documents")
 	if isRunning {
 		label = i18n.T("home.enter")
 	}
 	button := widget.NewButton(label, widget.ButtonFilled, func() { v.openMeeting(m.MeetingRow) }).WithHeight(widget.ButtonHeightLarge)
-	style, coverSize, actions := widget.StyleHeading, fyne.NewSize(122, 172), widget.NewWrappingRow(theme.Gap, button)
+	style := widget.StyleHeading
+	coverSize := fyne.NewSize(122, 172)
+	actions := widget.NewWrappingRow(theme.Gap, button)
 	if isCompact {
-		style, actions = widget.StyleCardTitle, widget.Column(8, button)
+		style = widget.StyleCardTitle
+		actions = widget.Column(8, button)
 	}
 	if !v.data.IsWide {
 		coverSize = fyne.NewSize(68, 96)
@@ -124,7 +136,8 @@ func (v *Page) buildNextMeeting() fyne.CanvasObject {
 
 // buildNextMeetingState returns the line above the title: when and where, or how far the sitting is.
 func (v *Page) buildNextMeetingState() fyne.CanvasObject {
-	m, line := v.data.Next, widget.NewWrappingRow(8)
+	m := v.data.Next
+	line := widget.NewWrappingRow(8)
 	chips := v.stateChips(m.MeetingRow)
 	switch {
 	case !agenda.IsSittingInProgress(m.Phase):
@@ -157,7 +170,8 @@ func (m nextMeeting) summary() string {
 }
 
 func formatStart(starts, today time.Time) string {
-	switch starts = starts.Local(); datefmt.Date(starts) {
+	starts = starts.Local()
+	switch datefmt.Date(starts) {
 	case "":
 		return ""
 	case datefmt.Date(today):

@@ -13,7 +13,8 @@ func (a *Area) openInOtherRoom(m agenda.MeetingRow) {
 		return
 	}
 	before := a.Shell.Options.QRCodeTarget
-	a.openingMeetingID, a.Shell.Options.QRCodeTarget = m.ID, shell.QRCodeTarget{MeetingID: m.ID, OpenEvenIfEnded: true}
+	a.openingMeetingID = m.ID
+	a.Shell.Options.QRCodeTarget = shell.QRCodeTarget{MeetingID: m.ID, OpenEvenIfEnded: true}
 	a.Shell.Redraw()
 	a.Device.SwitchRoom(m.OtherRoom, m.ID, func(err error) {
 		mainthread.DoAfterTap(func() {

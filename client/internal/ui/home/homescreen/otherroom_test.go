@@ -20,7 +20,9 @@ var sampleOtherRoom = protocol.OtherRoom{ID: "r2", Name: "UBND phường Đông 
 // fakeWithTwoRooms returns a fake whose user has meetings in two rooms.
 func fakeWithTwoRooms() *screentest.Fake {
 	f := screentest.SignedInFake()
-	f.MeetingsView.Running, f.MeetingsView.Past, f.MeetingsView.CanCreate = nil, nil, false
+	f.MeetingsView.Running = nil
+	f.MeetingsView.Past = nil
+	f.MeetingsView.CanCreate = false
 	f.MeetingsView.Upcoming = []agenda.MeetingRow{
 		{ID: "n", Title: "Phiên họp chuyên đề về chuyển đổi số", Place: "Phòng họp A", Phase: meeting.Published, Starts: screentest.SampleMeetingTime.Add(time.Hour), Ends: screentest.SampleMeetingTime.Add(3 * time.Hour), StartsToday: true},
 		{ID: "w", Title: "Họp giao ban tuần 48", Place: "Hội trường tầng 2, UBND phường Đông Sơn", Phase: meeting.Published, Starts: screentest.SampleMeetingTime.Add(5 * time.Hour), Ends: screentest.SampleMeetingTime.Add(7 * time.Hour), StartsToday: true,
@@ -57,7 +59,8 @@ func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 
 	// The second room is reachable now. The tapped meeting opens, and the meetings of the first room stay in the list.
 	s.Tap("Họp giao ban tuần 48")
-	f.MeetingsView.Upcoming[0].OtherRoom, f.MeetingsView.Upcoming[1].OtherRoom = protocol.OtherRoom{Name: "Tỉnh", Port: 9101}, protocol.OtherRoom{}
+	f.MeetingsView.Upcoming[0].OtherRoom = protocol.OtherRoom{Name: "Tỉnh", Port: 9101}
+	f.MeetingsView.Upcoming[1].OtherRoom = protocol.OtherRoom{}
 	f.OnRoomSwitchResult(nil)
 	s.RunQueuedWork()
 	if at, ok := s.TopView().(*agendascreen.Page); !ok || at.MeetingID != "w" || s.Stage() != device.StageSignedIn {

@@ -21,7 +21,8 @@ func TestRestorePrompt(t *testing.T) { // [E17]
 		t.Errorf("sent %q, want %q", sent, want)
 	}
 	f.Held = protocol.HeldMail{}
-	if s.Update(); s.ShowsText("Vẫn gửi") {
+	s.Update()
+	if s.ShowsText("Vẫn gửi") {
 		t.Error("the prompt stays after the answer")
 	}
 }

@@ -77,7 +77,8 @@ func (f *searchPage) Close() {
 }
 
 func (f *searchPage) Model() any {
-	if f.tasks = nil; f.snapshot().Phrase != "" && f.filter == (reader.MeetingFilter{}) { // the filters select meetings
+	f.tasks = nil
+	if f.snapshot().Phrase != "" && f.filter == (reader.MeetingFilter{}) { // the filters select meetings
 		f.tasks = f.Tasks.Board().Find(f.resultsView.Phrase)
 	}
 	f.destinations = f.findDestinations(f.queryField.Text())
@@ -159,7 +160,8 @@ func (f *searchPage) stopDebounceTimer() {
 // changed since then.
 func (f *searchPage) search() {
 	f.stopDebounceTimer()
-	if f.snapshot(); f.queryField.Text() == f.resultsView.Phrase && f.filter == f.resultsView.Filter && f.resultsView.ErrorCode == "" {
+	f.snapshot()
+	if f.queryField.Text() == f.resultsView.Phrase && f.filter == f.resultsView.Filter && f.resultsView.ErrorCode == "" {
 		return
 	}
 	if f.Search.FindMeetings(f.filter, f.queryField.Text()) != nil {
@@ -179,7 +181,8 @@ func (f *searchPage) setFilter(filter reader.MeetingFilter) {
 
 // filterChoices returns the year and kind filters. A filter with fewer than two values is omitted.
 func filterChoices(past []agenda.MeetingRow, filter reader.MeetingFilter, set func(reader.MeetingFilter)) (out []fyne.CanvasObject) {
-	years, kinds := map[int]int{}, map[string]int{}
+	years := map[int]int{}
+	kinds := map[string]int{}
 	for _, m := range past {
 		if !m.Starts.IsZero() {
 			years[m.Starts.Local().Year()]++
@@ -225,7 +228,8 @@ func (f *searchPage) buildResultList() []fyne.CanvasObject {
 		}
 		out = append(out, f.matchCard(m))
 		var rows []fyne.CanvasObject
-		pages, caption := 0, ""
+		pages := 0
+		caption := ""
 		for _, p := range m.Hits {
 			if p.In == protocol.HitInMeeting {
 				continue // already shown on the card
@@ -269,9 +273,11 @@ func (f *searchPage) matchCard(m protocol.MeetingMatch) fyne.CanvasObject {
 	case m.External:
 		return widget.NewCard(data, nil)
 	case m.IsPoll():
-		data.Badge.Icon, data.Subtitle = icons.MessageSquareText, display.JoinWithDots(i18n.T("consultation.title"), data.Subtitle)
+		data.Badge.Icon = icons.MessageSquareText
+		data.Subtitle = display.JoinWithDots(i18n.T("consultation.title"), data.Subtitle)
 	case meeting.IsShelfID(m.Meeting.ID):
-		data.Badge.Icon, data.Title = icons.Library, display.ShelfTitle(m.Meeting.ID != meeting.SharedShelfID)
+		data.Badge.Icon = icons.Library
+		data.Title = display.ShelfTitle(m.Meeting.ID != meeting.SharedShelfID)
 	}
 	return widget.NewCard(data, func() { f.OpenAgenda(m.Meeting.ID) })
 }

@@ -24,7 +24,8 @@ import (
 
 func TestMeetingSearch(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	if openMeetings(s); len(screentest.FindAll[*input.Choice](s)) > 0 {
+	openMeetings(s)
+	if len(screentest.FindAll[*input.Choice](s)) > 0 {
 		t.Error("a list of four meetings must have no filters")
 	}
 	s = screentest.New(t, screentest.FakeWithManyMeetings(), screentest.VietnameseOptions(1), screentest.TabletSize)
@@ -77,7 +78,8 @@ func TestMeetingSearchByUnit(t *testing.T) {
 
 func TestMonthLabel(t *testing.T) {
 	i18n.SetLanguage(i18n.Vietnamese)
-	if got := []string{monthLabel(time.Time{}), monthLabel(screentest.SampleMeetingTime)}; !slices.Equal(got, []string{"Không ghi ngày", "Tháng 11/2026"}) {
+	got := []string{monthLabel(time.Time{}), monthLabel(screentest.SampleMeetingTime)}
+	if !slices.Equal(got, []string{"Không ghi ngày", "Tháng 11/2026"}) {
 		t.Error(got)
 	}
 }
@@ -90,16 +92,19 @@ func TestSearchOpensTasksPollsAndReceivedDocuments(t *testing.T) {
 		{Meeting: protocol.MeetingSummary{ID: "x"}, External: true, Hits: []protocol.MeetingHit{{In: protocol.HitInOfficial, Official: official.Minutes}}},
 	}}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	if openSearch(s); s.ShowsText("Lập dự toán") {
+	openSearch(s)
+	if s.ShowsText("Lập dự toán") {
 		t.Error("a task without the phrase is listed")
 	}
 	for i, want := range []string{"*consultationscreen.page", "*officialscreen.officialPage"} {
-		if screentest.FindAll[*widget.ExcerptRow](s)[i].Tapped(nil); s.TopViewTypeName() != want || len(s.Views()) != 3 {
+		screentest.FindAll[*widget.ExcerptRow](s)[i].Tapped(nil)
+		if s.TopViewTypeName() != want || len(s.Views()) != 3 {
 			t.Errorf("hit %d opens %T as view %d", i, s.TopView(), len(s.Views()))
 		}
 		s.Pop()
 	}
-	if s.Tap("Rà soát quỹ đất"); s.TopViewTypeName() != "*taskscreen.taskPage" {
+	s.Tap("Rà soát quỹ đất")
+	if s.TopViewTypeName() != "*taskscreen.taskPage" {
 		t.Errorf("the task opens %T", s.TopView())
 	}
 }
@@ -133,12 +138,14 @@ func TestCtrlKGoesAnywhere(t *testing.T) {
 	}
 	s.PressShortcut(ctrlK.KeyName, ctrlK.Modifier)
 	s.TypeText("thống kê")
-	if s.Update(); s.ShowsText("Đi đến") {
+	s.Update()
+	if s.ShowsText("Đi đến") {
 		t.Error("a place that the user does not have is offered")
 	}
 	s.OpenPlace(shell.PlaceHome)
 	s.Fake.MeetingsView.Me.IsProjector = true
-	if s.PressShortcut(ctrlK.KeyName, ctrlK.Modifier); s.CurrentPlace() == shell.PlaceSearch {
+	s.PressShortcut(ctrlK.KeyName, ctrlK.Modifier)
+	if s.CurrentPlace() == shell.PlaceSearch {
 		t.Error("a projector can search")
 	}
 }
@@ -156,7 +163,8 @@ func TestIssuedDocumentIsFoundByItsNumber(t *testing.T) {
 	s.OpenPlace(shell.PlaceSearch)
 	s.TypeText("7/tb")
 	s.Update()
-	if s.Tap("07/TB-UBND · Thông báo kết luận"); s.TopViewTypeName() != "*officialscreen.officialPage" {
+	s.Tap("07/TB-UBND · Thông báo kết luận")
+	if s.TopViewTypeName() != "*officialscreen.officialPage" {
 		t.Errorf("the number leads to %s", s.TopViewTypeName())
 	}
 }

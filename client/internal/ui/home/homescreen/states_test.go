@@ -22,7 +22,8 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 func screenCases() []screentest.Case {
 	setBack := func() *screentest.Fake {
 		f := screentest.SignedInFake()
-		f.MeetingsView.Status.ResentNotes, f.MeetingsView.Status.LostTitles = 12, "Đề án chuyển đổi số; Phụ lục 1 Thu ngân sách"
+		f.MeetingsView.Status.ResentNotes = 12
+		f.MeetingsView.Status.LostTitles = "Đề án chuyển đổi số; Phụ lục 1 Thu ngân sách"
 		f.MeetingsView.Status.MoreLostCount = 4
 		return f
 	}
@@ -39,7 +40,9 @@ func screenCases() []screentest.Case {
 		}},
 		{"home-empty", func() *screentest.Fake {
 			f := screentest.SignedInFake()
-			f.MeetingsView.Running, f.MeetingsView.Upcoming, f.MeetingsView.Past = nil, nil, nil
+			f.MeetingsView.Running = nil
+			f.MeetingsView.Upcoming = nil
+			f.MeetingsView.Past = nil
 			return f
 		}, screentest.VietnameseOptions(1), screentest.TabletSize, nil},
 		{"finding-vi", screentest.FakeWithSearchResults, screentest.VietnameseOptions(1), screentest.TabletSize, openSearch},

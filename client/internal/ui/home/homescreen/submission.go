@@ -60,7 +60,8 @@ type submissionPage struct {
 func (v *submissionPage) Title() string { return i18n.T("submission.title") }
 
 func (v *submissionPage) Model() any {
-	v.request, v.status = desk.SubmissionDueRow{}, v.Agenda.Meetings().Status
+	v.request = desk.SubmissionDueRow{}
+	v.status = v.Agenda.Meetings().Status
 	for _, r := range v.requestedSubmissions() {
 		if r.Meeting == v.meetingID && r.Item == v.item {
 			v.request = r
@@ -74,9 +75,11 @@ func (v *submissionPage) Draw() fyne.CanvasObject {
 	if v.request.Meeting == "" {
 		return v.Shell.ListPage(h, v.status, v.scroll, widget.EmptyState(icons.Check, i18n.T("inbox.none"), "", nil))
 	}
-	kind, labelKey := widget.ButtonTinted, "submission.more"
+	kind := widget.ButtonTinted
+	labelKey := "submission.more"
 	if v.request.Awaited && len(v.request.Uploads) == 0 {
-		kind, labelKey = widget.ButtonFilled, "submission.do"
+		kind = widget.ButtonFilled
+		labelKey = "submission.do"
 	}
 	submit := widget.NewButton(i18n.T(labelKey), kind, func() { v.submitFiles(v.request.SubmissionRequest) })
 	h.Actions = append(h.Actions, submit.WithIcon(icons.Upload))
@@ -111,12 +114,18 @@ func (a *Area) submissionPanel(request desk.SubmissionDueRow) fyne.CanvasObject 
 
 // submittedFileRow shows a submitted file and its review state. A pending file can be withdrawn.
 func (a *Area) submittedFileRow(request desk.SubmissionDueRow, p protocol.Submission) fyne.CanvasObject {
-	icon, color, caption := icons.Clock, theme.SecondaryTextColor, i18n.T("submission.waits")
+	icon := icons.Clock
+	color := theme.SecondaryTextColor
+	caption := i18n.T("submission.waits")
 	switch secretariat.SubmissionState(p.State) {
 	case secretariat.Accepted:
-		icon, color, caption = icons.Check, theme.PositiveColor, i18n.T("submission.accepted")
+		icon = icons.Check
+		color = theme.PositiveColor
+		caption = i18n.T("submission.accepted")
 	case secretariat.Returned:
-		icon, color, caption = icons.Undo2, theme.NegativeColor, i18n.T("submission.returned", p.Text)
+		icon = icons.Undo2
+		color = theme.NegativeColor
+		caption = i18n.T("submission.returned", p.Text)
 	}
 	actions := []fyne.CanvasObject{widget.NewIconButton(icons.BookOpen, i18n.T("submission.read"), func() {
 		a.OpenFile(p.Name, session.DocumentRef{Meeting: request.Meeting, Item: meeting.ItemID(request.Item), Hash: p.Hash})

@@ -15,7 +15,9 @@ import (
 func fakeWithUpload() *screentest.Fake {
 	f := screentest.FakeWithSubmissions()
 	f.MeetingsView = agenda.MeetingsView{Status: f.MeetingsView.Status, Me: f.MeetingsView.Me, Loaded: true}
-	f.Submissions[0].Overdue, f.Submissions[0].Reminded, f.Submissions[0].Submissions = false, time.Time{}, nil
+	f.Submissions[0].Overdue = false
+	f.Submissions[0].Reminded = time.Time{}
+	f.Submissions[0].Submissions = nil
 	f.Submissions[0].Uploads = []desk.Upload{{ID: "u", Item: "i4", Name: "Đề án.docx", SentBytes: 2_000_000, TotalBytes: 4_000_000, Stage: desk.UploadSending}}
 	f.Submissions = f.Submissions[:1]
 	return f

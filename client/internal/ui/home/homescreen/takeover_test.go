@@ -24,13 +24,15 @@ func fakeWithColleagueMeetings() *screentest.Fake {
 func TestTakeoverIsShownToFormerSecretary(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.MeetingsView.Upcoming[0].TakenOver = agenda.SecretaryTakeover{Name: "Vũ Thu Hà", At: screentest.SampleMeetingTime}
-	if s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize); !s.ShowsText(i18n.T("takeover.told", "Vũ Thu Hà", datefmt.Date(screentest.SampleMeetingTime))) {
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	if !s.ShowsText(i18n.T("takeover.told", "Vũ Thu Hà", datefmt.Date(screentest.SampleMeetingTime))) {
 		t.Error("the takeover is not shown")
 	}
 }
 
 func TestSecretaryTakesOverMeeting(t *testing.T) {
-	f, o := fakeWithColleagueMeetings(), screentest.VietnameseOptions(1)
+	f := fakeWithColleagueMeetings()
+	o := screentest.VietnameseOptions(1)
 	s := screentest.New(t, f, o, screentest.TabletSize)
 	openTakeover(s)
 	s.Tap("Giao ban tuần")
@@ -42,7 +44,8 @@ func TestSecretaryTakesOverMeeting(t *testing.T) {
 		t.Errorf("a takeover opens %T after %q", s.TopView(), f.RecordedCommands)
 	}
 	s = screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	if openMeetings(s); len(screentest.FindAll[*widget.IconButton](s)) > 0 {
+	openMeetings(s)
+	if len(screentest.FindAll[*widget.IconButton](s)) > 0 {
 		t.Error("the takeover button is shown without candidates")
 	}
 }

@@ -50,13 +50,17 @@ func newCalendar(p period, today time.Time, meetings []agenda.MeetingRow, onOpen
 		c.weekdays = append(c.weekdays, widget.NewText(name, widget.StyleSecondary.Centered()))
 	}
 	for _, date := range p.days() {
-		style, number, fullDate := widget.StyleSecondary, strconv.Itoa(date.Day()), i18n.FormatDate(date)
-		if style.Bold = p.contains(date); p.isWeek || !p.contains(date) {
+		style := widget.StyleSecondary
+		number := strconv.Itoa(date.Day())
+		fullDate := i18n.FormatDate(date)
+		style.Bold = p.contains(date)
+		if p.isWeek || !p.contains(date) {
 			number = datefmt.DayAndMonth(date)
 		}
 		if date.Equal(today) {
 			style.Color = theme.AccentColor
-			number, fullDate = i18n.JoinWithDots(number, i18n.T("schedule.today")), i18n.JoinWithDots(fullDate, i18n.T("schedule.today"))
+			number = i18n.JoinWithDots(number, i18n.T("schedule.today"))
+			fullDate = i18n.JoinWithDots(fullDate, i18n.T("schedule.today"))
 		}
 		d := calendarDay{date: date, isToday: date.Equal(today), box: render.NewRect(), number: widget.NewText(number, style), fullDate: widget.NewText(fullDate, style), entries: widget.Column(dayPadding)}
 		for _, m := range meetingsOn(date, meetings) {
@@ -73,11 +77,13 @@ type placeFunc func(o fyne.CanvasObject, x, y, w, h float32)
 
 // arrange calls place for each object that is shown at the given width, in paint order, and returns the height.
 func (c *calendar) arrange(width float32, place placeFunc) float32 {
-	dayWidth, pad := width/daysPerWeek, theme.Scaled(dayPadding)
+	dayWidth := width / daysPerWeek
+	pad := theme.Scaled(dayPadding)
 	if dayWidth < theme.Scaled(minDayWidth) {
 		return c.arrangeAsList(width, place)
 	}
-	y, inner := c.weekdays[0].HeightFor(dayWidth)+pad, dayWidth-2*pad
+	y := c.weekdays[0].HeightFor(dayWidth) + pad
+	inner := dayWidth - 2*pad
 	for i, name := range c.weekdays {
 		place(name, float32(i)*dayWidth, 0, dayWidth, y-pad)
 	}
@@ -91,7 +97,8 @@ func (c *calendar) arrange(width float32, place placeFunc) float32 {
 			height = max(height, d.number.HeightFor(inner-pad)+widget.HeightFor(d.entries, inner)+3*pad)
 		}
 		for i, d := range week {
-			x, heading := float32(i)*dayWidth, d.number.HeightFor(inner-pad)
+			x := float32(i) * dayWidth
+			heading := d.number.HeightFor(inner - pad)
 			place(d.box, x, y, dayWidth, height)
 			place(d.number, x+2*pad, y+pad, inner-pad, heading)
 			place(d.entries, x+pad, y+2*pad+heading, inner, widget.HeightFor(d.entries, inner))
@@ -179,9 +186,12 @@ func newEntry(m agenda.MeetingRow, day time.Time, detailed bool, onPress func())
 		}
 	}
 	title := widget.Style{Size: theme.SecondaryTextSize, Color: color, MaxLines: 2}
-	above, below := i18n.JoinWithDots(when, i18n.T(m.PhaseKey)), ""
+	above := i18n.JoinWithDots(when, i18n.T(m.PhaseKey))
+	below := ""
 	if detailed {
-		title.MaxLines, above, below = 0, when, i18n.Join("\n", m.Place, i18n.T(m.PhaseKey))
+		title.MaxLines = 0
+		above = when
+		below = i18n.Join("\n", m.Place, i18n.T(m.PhaseKey))
 	}
 	small := widget.StyleSmall.Colored(color)
 	lines := widget.Column(0, widget.NewText(above, small), widget.NewText(m.Title, title), widget.NewText(below, small))

@@ -69,7 +69,9 @@ type Calendar struct {
 
 // Build returns a week or a month below a row with controls and the buttons that change the period.
 func (c *Calendar) Build(meetings []agenda.MeetingRow, now time.Time, isWeek bool, controls ...fyne.CanvasObject) []fyne.CanvasObject {
-	today, day, unit := startOfDay(now), c.day, monthView
+	today := startOfDay(now)
+	day := c.day
+	unit := monthView
 	if isWeek {
 		unit = weekView
 	}
@@ -92,7 +94,8 @@ func (c *Calendar) Build(meetings []agenda.MeetingRow, now time.Time, isWeek boo
 			widget.WithPadding(8, 0, widget.Column(0)), widget.NewText(p.title(), widget.StyleCardTitle))...),
 		newCalendar(p, today, meetings, c.OnOpen),
 	}
-	if undated := len(slices.DeleteFunc(slices.Clone(meetings), func(m agenda.MeetingRow) bool { return !m.Starts.IsZero() })); undated > 0 {
+	undated := len(slices.DeleteFunc(slices.Clone(meetings), func(m agenda.MeetingRow) bool { return !m.Starts.IsZero() }))
+	if undated > 0 {
 		objects = append(objects, widget.NewText(i18n.T("schedule.undated", undated), widget.StyleSecondary))
 	}
 	return objects
@@ -104,7 +107,8 @@ func Table(meetings []agenda.MeetingRow) ([]table.Column, []table.Row) {
 	for i, m := range meetings {
 		when := table.Cell{Text: i18n.FormatTimeRange(m.Starts, m.Ends), SortKey: table.TimeKey(m.Starts)}
 		if when.Text == "" {
-			when.Text, when.Color = i18n.T("desk.no_time"), theme.SecondaryTextColor
+			when.Text = i18n.T("desk.no_time")
+			when.Color = theme.SecondaryTextColor
 		}
 		kind := map[meeting.Phase]widget.ChipKind{meeting.Published: widget.ChipAccent, meeting.Open: widget.ChipPositive}[m.Phase]
 		rows[i] = table.Row{ID: m.ID, Cells: []table.Cell{{Text: m.Title}, when, {Text: m.Kind}, {Text: m.Place}, table.ChipCell(i18n.T(m.PhaseKey), kind)}}

@@ -26,7 +26,8 @@ type debouncer struct {
 func (d *debouncer) request() {
 	d.last = time.Now()
 	if !d.isPending {
-		d.isPending, d.first = true, d.last
+		d.isPending = true
+		d.first = d.last
 		d.checkLater()
 	}
 }

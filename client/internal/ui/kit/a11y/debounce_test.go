@@ -33,13 +33,15 @@ func TestUpdatesWaitForPaintingAndForThePage(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				queue, start := make(chan func(), 1), time.Now()
+				queue := make(chan func(), 1)
+				start := time.Now()
 				defer mainthread.ReplaceRunner(func(f func()) { queue <- f })()
 				m := &Mirror{nodes: []*Node{{Description: Description{Role: RolePage}, object: fakePage{loadedAt: start.Add(c.loadFor)}}}}
 				var got []time.Duration
 				d := debouncer{run: func() { got = append(got, time.Since(start)) }, isBusy: m.isPageLoading}
 				for now := time.Duration(0); now < 5*time.Second; now += ms {
-					if synctest.Wait(); len(queue) > 0 {
+					synctest.Wait()
+					if len(queue) > 0 {
 						(<-queue)()
 					}
 					if now < c.paintFor && now%(16*ms) == 0 {
@@ -60,10 +62,12 @@ func TestPageIsLoadingUntilItsTextIsDue(t *testing.T) {
 		m := NewMirror(Options{})
 		defer m.Close()
 		ExpectPageText(time.Second)
-		if time.Sleep(time.Second); !m.isPageLoading() {
+		time.Sleep(time.Second)
+		if !m.isPageLoading() {
 			t.Error("updates do not wait for the text")
 		}
-		if time.Sleep(settleDelay); m.isPageLoading() {
+		time.Sleep(settleDelay)
+		if m.isPageLoading() {
 			t.Error("updates still wait after the text was due")
 		}
 	})

@@ -39,7 +39,8 @@ func describe(w fyne.Widget) Description {
 	case !p.Enabled():
 		d.Disabled = true
 	case p.Disabled(): // it has no callback
-		d.Role, d.Pressed = RoleText, ""
+		d.Role = RoleText
+		d.Pressed = ""
 	}
 	return d
 }

@@ -70,7 +70,8 @@ func (m *Mirror) setFocus(n *Node, previous []*Node) {
 // nextFocus returns the node that must get the focus after an update, or nil if nothing is to be done. Unless the user
 // works with the keyboard, it returns only text or what the screen has focused itself, so that no focus ring appears.
 func (m *Mirror) nextFocus(previous []*Node, screenID string, dialog *Node) *Node {
-	focused, current := m.canvasFocus(), find(m.nodes, m.focusID)
+	focused := m.canvasFocus()
+	current := find(m.nodes, m.focusID)
 	switch {
 	case focused != nil && focused.ID != m.canvasFocusID:
 		return focused
@@ -119,7 +120,8 @@ func (m *Mirror) replacement(previous []*Node) *Node {
 	if was < 1 || previous[was].Role != RoleButton {
 		return nil
 	}
-	from, to := indexOf(m.nodes, previous[was-1].ID)+1, len(m.nodes)
+	from := indexOf(m.nodes, previous[was-1].ID) + 1
+	to := len(m.nodes)
 	if was+1 < len(previous) {
 		to = indexOf(m.nodes, previous[was+1].ID)
 	}

@@ -80,7 +80,8 @@ func (m *Mirror) isPageLoading() bool {
 
 // Update builds the Tree and passes it to Options.Show.
 func (m *Mirror) Update() {
-	c, screen := m.options.Canvas, m.options.Screen()
+	c := m.options.Canvas
+	screen := m.options.Screen()
 	b := builder{childrenOf: m.options.ChildrenOf}
 	title := &Node{Description: Description{Role: RoleHeading, Level: 1, Name: cmp.Or(screen.Title, i18n.T("app.title"))}}
 	roots := append([]*Node{title}, b.walk([]fyne.CanvasObject{c.Content()}, placement{})...)
@@ -107,7 +108,9 @@ func (m *Mirror) Update() {
 		m.setFocus(target, previous)
 		tree.MoveFocusTo = target.ID
 	}
-	m.screenID, m.dialogID, m.canvasFocusID = screen.ID, idOf(b.dialog), idOf(m.canvasFocus())
+	m.screenID = screen.ID
+	m.dialogID = idOf(b.dialog)
+	m.canvasFocusID = idOf(m.canvasFocus())
 	m.options.Show(tree)
 }
 
@@ -137,7 +140,8 @@ func (m *Mirror) assignIDs(previous []*Node) {
 		switch ids := unused[key{n.Role, n.Name}]; {
 		case n.ID != 0:
 		case len(ids) > 0:
-			n.ID, unused[key{n.Role, n.Name}] = ids[0], ids[1:]
+			n.ID = ids[0]
+			unused[key{n.Role, n.Name}] = ids[1:]
 		default:
 			m.lastID++
 			n.ID = m.lastID
@@ -146,14 +150,16 @@ func (m *Mirror) assignIDs(previous []*Node) {
 }
 
 func (m *Mirror) takeAnnouncements(statuses []status) []string {
-	messages, keys := m.announcements, map[string]bool{}
+	messages := m.announcements
+	keys := map[string]bool{}
 	for _, s := range statuses {
 		if !m.statusKeys[s.key] && !keys[s.key] {
 			messages = append(messages, s.message)
 		}
 		keys[s.key] = true
 	}
-	m.announcements, m.statusKeys = nil, keys
+	m.announcements = nil
+	m.statusKeys = keys
 	return messages
 }
 

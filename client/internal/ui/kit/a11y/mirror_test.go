@@ -48,7 +48,8 @@ func assertFocus(t *testing.T, r *uitest.ScreenReader, want string) {
 
 func TestRolesNamesAndStatesInReadingOrder(t *testing.T) {
 	r, _, _ := show(t, func() fyne.CanvasObject {
-		hidden, disabled := button("Hidden", nil), button("Disabled", nil)
+		hidden := button("Hidden", nil)
+		disabled := button("Disabled", nil)
 		hidden.Hide()
 		disabled.Disable()
 		card := widget.CardData{Badge: widget.Badge{Text: "2"}, Title: "Item", Subtitle: "Reporter", Chips: []*widget.Chip{widget.NewChip("Running", widget.ChipAccent)}}
@@ -69,7 +70,8 @@ func TestRolesNamesAndStatesInReadingOrder(t *testing.T) {
 
 func TestSecretsAreMasked(t *testing.T) {
 	r, _, _ := show(t, func() fyne.CanvasObject {
-		password, pad := input.NewPasswordField("Password", ""), input.NewPINPad(nil)
+		password := input.NewPasswordField("Password", "")
+		pad := input.NewPINPad(nil)
 		password.SetText("hunter2")
 		for _, digit := range "97531864" {
 			pad.TypedRune(digit)
@@ -86,7 +88,8 @@ func TestSecretsAreMasked(t *testing.T) {
 }
 
 func TestFocusSurvivesRebuilding(t *testing.T) {
-	label, presses := "Ask", 0
+	label := "Ask"
+	presses := 0
 	r, c, redraw := show(t, func() fyne.CanvasObject {
 		if label == "" {
 			return widget.Column(0, button("First", nil), widget.NewText("Done", widget.StyleBody), button("Last", nil))
@@ -94,7 +97,8 @@ func TestFocusSurvivesRebuilding(t *testing.T) {
 		return widget.Column(0, button("First", nil), button(label, func() { presses++ }), button("Last", nil))
 	})
 	r.MoveTo("button Ask")
-	id, old := r.Find("button Ask").ID, c.Focused()
+	id := r.Find("button Ask").ID
+	old := c.Focused()
 	redraw()
 	if r.Find("button Ask").ID != id || c.Focused() == old || c.Focused() == nil {
 		t.Error("the rebuilt button has another ID, or does not have the canvas's focus")
@@ -102,10 +106,12 @@ func TestFocusSurvivesRebuilding(t *testing.T) {
 	label = "Turn 1"
 	redraw()
 	assertFocus(t, r, "button Turn 1")
-	id, label = r.Find("button Turn 1").ID, ""
+	id = r.Find("button Turn 1").ID
+	label = ""
 	redraw()
 	assertFocus(t, r, "text Done")
-	if r.Press(id); presses != 0 || c.Focused() != nil {
+	r.Press(id)
+	if presses != 0 || c.Focused() != nil {
 		t.Errorf("the removed button was pressed %d times; the canvas's focus is on %v", presses, c.Focused())
 	}
 }
@@ -115,7 +121,8 @@ func TestPointerUsersGetNoFocusRing(t *testing.T) {
 	r.MoveTo("button Ask")
 	r.Focus(0)
 	c.Unfocus()
-	if redraw(); c.Focused() != nil {
+	redraw()
+	if c.Focused() != nil {
 		t.Error("the button got the focus back")
 	}
 }
@@ -126,10 +133,13 @@ func TestDialogIsModalAndReturnsTheFocus(t *testing.T) {
 	r.MoveTo("button Delete")
 	covered := r.Find("button Delete").ID
 	widget.NewConfirmDialog(widget.Confirmation{Title: "Sure?", YesLabel: "Yes", NoLabel: "No"}, nil).ShowOn(c)
-	if r.Press(covered); presses != 0 {
+	r.Press(covered)
+	if presses != 0 {
 		t.Error("a button behind the dialog was pressed")
 	}
-	if got, want := r.Lines(), []string{"heading Title", "dialog Sure?", "heading Sure?", "button No", "button Yes"}; !slices.Equal(got, want) {
+	got := r.Lines()
+	want := []string{"heading Title", "dialog Sure?", "heading Sure?", "button No", "button Yes"}
+	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	assertFocus(t, r, "heading Sure?")
@@ -154,7 +164,8 @@ func TestFocusScrollsIntoView(t *testing.T) {
 
 func TestAnnouncements(t *testing.T) {
 	uitest.App(theme.Options{})
-	banner, field := "", input.NewTextField("Topic", "")
+	banner := ""
+	field := input.NewTextField("Topic", "")
 	r, _, redraw := show(t, func() fyne.CanvasObject {
 		if banner == "" {
 			return field

@@ -34,7 +34,8 @@ func Start(c fyne.Canvas, screen func() Screen) {
 			render.Invoke(string(data))
 		}
 	}})
-	updates.run, updates.isBusy = m.Update, func() bool { return patched.IsDirty() || m.isPageLoading() }
+	updates.run = m.Update
+	updates.isBusy = func() bool { return patched.IsDirty() || m.isPageLoading() }
 	flush := func(int) {
 		if updates.isPending {
 			m.Update()

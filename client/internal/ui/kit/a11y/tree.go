@@ -69,7 +69,8 @@ type placement struct {
 }
 
 func newNode(d Description, o fyne.CanvasObject, at placement) *Node {
-	p, size := at.origin.Add(o.Position()), o.Size()
+	p := at.origin.Add(o.Position())
+	size := o.Size()
 	return &Node{Description: d, Bounds: [4]int{int(p.X), int(p.Y), int(size.Width), int(size.Height)}, object: o, scroll: at.scroll}
 }
 
@@ -89,9 +90,11 @@ func (b *builder) walk(objects []fyne.CanvasObject, at placement) (nodes []*Node
 				nodes = append(nodes, paragraph)
 			}
 		case *fyne.Container:
-			nodes, paragraph = append(nodes, b.walk(topToBottom(o.Objects), placement{at.origin.Add(o.Position()), at.scroll})...), nil
+			nodes = append(nodes, b.walk(topToBottom(o.Objects), placement{at.origin.Add(o.Position()), at.scroll})...)
+			paragraph = nil
 		case fyne.Widget:
-			nodes, paragraph = append(nodes, b.walkWidget(o, at)...), nil
+			nodes = append(nodes, b.walkWidget(o, at)...)
+			paragraph = nil
 		}
 	}
 	return nodes
@@ -105,7 +108,8 @@ func topToBottom(objects []fyne.CanvasObject) []fyne.CanvasObject {
 		if !IsReachable(o) {
 			continue
 		}
-		i, bottom := len(sorted), o.Position().Y+o.Size().Height
+		i := len(sorted)
+		bottom := o.Position().Y + o.Size().Height
 		for i > 0 && o.Size().Height > 0 && bottom <= sorted[i-1].Position().Y+0.5 {
 			i--
 		}
@@ -162,7 +166,8 @@ func (b *builder) walkWidget(w fyne.Widget, at placement) []*Node {
 }
 
 func (b *builder) setDialog(n *Node, children []*Node) {
-	n.Children, b.dialog = children, n
+	n.Children = children
+	b.dialog = n
 	if n.Name != "" {
 		return
 	}
@@ -193,7 +198,8 @@ func nameByContent(n *Node, children []*Node) []*Node {
 			controls = append(controls, c)
 		}
 	}
-	if n.Name = joinNames(texts); n.Name == "" {
+	n.Name = joinNames(texts)
+	if n.Name == "" {
 		return controls
 	}
 	return append([]*Node{n}, controls...)

@@ -19,15 +19,18 @@ type Column struct {
 // NewColumns returns a column chart whose axis starts at 0. It omits labels that would touch each other. Create it again
 // when the theme changes.
 func NewColumns(columns ...Column) *fyne.Container {
-	l, highest := &columnsLayout{columns: columns}, 1
+	l := &columnsLayout{columns: columns}
+	highest := 1
 	for _, c := range columns {
 		highest = max(highest, c.Count)
 	}
-	chart, step := &fyne.Container{Layout: l}, axisStep(highest)
+	chart := &fyne.Container{Layout: l}
+	step := axisStep(highest)
 	label := func(text string, align fyne.TextAlign) *canvas.Text {
 		t := &canvas.Text{}
 		widget.SetCanvasText(t, text, widget.StyleSecondary)
-		t.Alignment, chart.Objects = align, append(chart.Objects, t)
+		chart.Objects = append(chart.Objects, t)
+		t.Alignment = align
 		return t
 	}
 	box := func(color fyne.ThemeColorName) *canvas.Rectangle {
@@ -36,10 +39,13 @@ func NewColumns(columns ...Column) *fyne.Container {
 		return r
 	}
 	for n := 0; n < highest+step; n += step {
-		l.lines, l.ticks, l.top = append(l.lines, box(theme.SeparatorColor)), append(l.ticks, label(i18n.FormatNumber(n), fyne.TextAlignTrailing)), n
+		l.lines = append(l.lines, box(theme.SeparatorColor))
+		l.ticks = append(l.ticks, label(i18n.FormatNumber(n), fyne.TextAlignTrailing))
+		l.top = n
 	}
 	for _, c := range columns {
-		l.bars, l.labels = append(l.bars, box(theme.AccentColor)), append(l.labels, label(c.Label, fyne.TextAlignCenter))
+		l.bars = append(l.bars, box(theme.AccentColor))
+		l.labels = append(l.labels, label(c.Label, fyne.TextAlignCenter))
 	}
 	return chart
 }
@@ -67,9 +73,12 @@ func (l *columnsLayout) MinSize([]fyne.CanvasObject) fyne.Size {
 }
 
 func (l *columnsLayout) Layout(_ []fyne.CanvasObject, size fyne.Size) {
-	tick, gap := l.ticks[len(l.ticks)-1].MinSize(), theme.Scaled(8)
-	left, base := tick.Width+2*gap, size.Height-tick.Height-gap
-	height, slot := base-tick.Height/2, (size.Width-left)/float32(max(len(l.bars), 1))
+	tick := l.ticks[len(l.ticks)-1].MinSize()
+	gap := theme.Scaled(8)
+	left := tick.Width + 2*gap
+	base := size.Height - tick.Height - gap
+	height := base - tick.Height/2
+	slot := (size.Width - left) / float32(max(len(l.bars), 1))
 	for i, line := range l.lines {
 		y := base - height*float32(i)/float32(len(l.lines)-1)
 		render.Place(line, left, y, size.Width-left, 1)
@@ -77,12 +86,15 @@ func (l *columnsLayout) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 	}
 	free := float32(0) // where the next label may start
 	for i, bar := range l.bars {
-		middle, w, h := left+slot*(float32(i)+0.5), min(0.6*slot, theme.Scaled(56)), height*float32(l.columns[i].Count)/float32(l.top)
+		middle := left + slot*(float32(i)+0.5)
+		w := min(0.6*slot, theme.Scaled(56))
+		h := height * float32(l.columns[i].Count) / float32(l.top)
 		render.Place(bar, middle-w/2, base-h, w, h)
 		label := l.labels[i]
 		w = label.MinSize().Width
 		render.Place(label, middle-w/2, base+gap, w, tick.Height)
-		if label.Hidden = middle-w/2 < free || middle+w/2 > size.Width; !label.Hidden {
+		label.Hidden = middle-w/2 < free || middle+w/2 > size.Width
+		if !label.Hidden {
 			free = middle + w/2 + gap/2
 		}
 	}
@@ -97,7 +109,9 @@ type BarRow struct {
 // NewBarRows returns stacked bars on one scale, each with its name and its figures. A name is clamped to one line. It is
 // left of its bar, unless namesAbove is set.
 func NewBarRows(namesAbove bool, rows ...BarRow) *fyne.Container {
-	l, longest, nameStyle := &barRowsLayout{namesAbove: namesAbove}, 0, widget.Style{MaxLines: 1}
+	l := &barRowsLayout{namesAbove: namesAbove}
+	longest := 0
+	nameStyle := widget.Style{MaxLines: 1}
 	for _, r := range rows {
 		total := 0
 		for _, s := range r.Segments {
@@ -135,7 +149,8 @@ func (l *barRowsLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 
 func (l *barRowsLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	line, row := l.heights()
-	gap, free := theme.Scaled(8), size.Width-l.figuresWidth
+	gap := theme.Scaled(8)
+	free := size.Width - l.figuresWidth
 	nameWidth, barX := 0.46*free, 0.46*free+gap
 	if l.namesAbove {
 		nameWidth, barX = size.Width, 0

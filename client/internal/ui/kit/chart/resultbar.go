@@ -47,8 +47,12 @@ func (b *ResultBar) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	objects = append(objects, background)
 	for _, s := range b.segments {
-		box, mark, figure := render.NewRect(), render.NewIconRaster(), widget.NewText(i18n.FormatNumber(s.Count), widget.Style{})
-		boxes, marks, figures = append(boxes, box), append(marks, mark), append(figures, figure)
+		box := render.NewRect()
+		mark := render.NewIconRaster()
+		figure := widget.NewText(i18n.FormatNumber(s.Count), widget.Style{})
+		boxes = append(boxes, box)
+		marks = append(marks, mark)
+		figures = append(figures, figure)
 		objects = append(objects, box, mark.Raster, figure)
 	}
 	layout := func(size fyne.Size) {
@@ -69,7 +73,8 @@ func (b *ResultBar) CreateRenderer() fyne.WidgetRenderer {
 			strong, _ := s.Appearance.Colors()
 			ink := theme.TextOnAccent
 			if s.IsNonVoters {
-				strong, ink = theme.DisabledBackground, theme.SecondaryTextColor
+				strong = theme.DisabledBackground
+				ink = theme.SecondaryTextColor
 			}
 			render.StyleRect(boxes[i], strong, "", 0, theme.SmallCornerRadius)
 			marks[i].Set(s.Appearance.Icon(), ink)

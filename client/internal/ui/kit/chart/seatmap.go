@@ -112,7 +112,9 @@ func (m *SeatMap) Tapped(e *fyne.PointEvent) {
 	}
 	c := m.computeCellLayout(m.Size())
 	for n, s := range m.seats {
-		if x, y := (e.Position.X-c.left)/c.seatWidth-s.X, (e.Position.Y-c.top)/c.seatHeight-s.Y; max(x, -x, y, -y) <= 0.5 {
+		x := (e.Position.X-c.left)/c.seatWidth - s.X
+		y := (e.Position.Y-c.top)/c.seatHeight - s.Y
+		if max(x, -x, y, -y) <= 0.5 {
 			m.focusedSeatIndex = n
 			m.PressSeat(n)
 			return
@@ -174,7 +176,8 @@ func (m *SeatMap) computeCellLayout(size fyne.Size) seatCellLayout {
 		}
 	}
 	if m.numbersOnly {
-		c.hideNames, c.seatWidth = true, min(c.seatWidth, 1.5*c.seatHeight)
+		c.hideNames = true
+		c.seatWidth = min(c.seatWidth, 1.5*c.seatHeight)
 	} else if c.hideNames && !m.fitHeight {
 		c.seatHeight = c.seatWidth
 	} else if c.hideNames {
@@ -250,12 +253,17 @@ func (m *SeatMap) CreateRenderer() fyne.WidgetRenderer {
 
 // buildSeat returns the canvas objects of one seat.
 func (m *SeatMap) buildSeat(s Seat, index int, c seatCellLayout) []fyne.CanvasObject {
-	x, y, w, h := c.left+(s.X-0.5)*c.seatWidth, c.top+(s.Y-0.5)*c.seatHeight, c.seatWidth, c.seatHeight
+	x := c.left + (s.X-0.5)*c.seatWidth
+	y := c.top + (s.Y-0.5)*c.seatHeight
+	w := c.seatWidth
+	h := c.seatHeight
 	if number := m.numberThatFits(s, c); number != nil {
 		return buildNumberedSeat(s, number, x, y, w, h)
 	}
-	look, box := seatStyles[s.State], render.NewRect()
-	small, few := c.hideNames, len(m.seats) <= maxSeatsWithIcons
+	look := seatStyles[s.State]
+	box := render.NewRect()
+	small := c.hideNames
+	few := len(m.seats) <= maxSeatsWithIcons
 	gap := min(theme.Scaled(4), w*0.1)
 	switch {
 	case small && s.State == SeatAbsent && !few, small && s.State == SeatFree: // distinguish them by size too
@@ -267,7 +275,8 @@ func (m *SeatMap) buildSeat(s Seat, index int, c seatCellLayout) []fyne.CanvasOb
 	}
 	border := float32(1.5)
 	if s.Selected || m.HasFocus && index == m.focusedSeatIndex {
-		look.border, border = theme.AccentColor, 4
+		look.border = theme.AccentColor
+		border = 4
 	}
 	render.StyleRect(box, look.fill, look.border, border, min(theme.SmallCornerRadius, w/6))
 	render.Place(box, x+gap, y+gap, w-2*gap, h-2*gap)
@@ -283,7 +292,8 @@ func (m *SeatMap) buildSeat(s Seat, index int, c seatCellLayout) []fyne.CanvasOb
 	if small {
 		return []fyne.CanvasObject{box}
 	}
-	number, name := &canvas.Text{}, m.nameText(s, c)
+	number := &canvas.Text{}
+	name := m.nameText(s, c)
 	widget.SetCanvasText(number, strconv.Itoa(s.Number), widget.Style{Size: theme.SmallTextSize, Color: look.ink})
 	size := number.MinSize()
 	render.Place(number, x+m.namePadding(), y+theme.Scaled(6), size.Width, size.Height)
@@ -309,7 +319,10 @@ func (m *SeatMap) numberThatFits(s Seat, c seatCellLayout) *canvas.Text {
 
 // buildNumberedSeat returns a seat that shows only its number. The state's icon is in the list of names.
 func buildNumberedSeat(s Seat, number *canvas.Text, x, y, w, h float32) []fyne.CanvasObject {
-	look, box, gap, size := seatStyles[s.State], render.NewRect(), theme.Scaled(1.5), number.MinSize()
+	look := seatStyles[s.State]
+	box := render.NewRect()
+	gap := theme.Scaled(1.5)
+	size := number.MinSize()
 	render.StyleRect(box, look.fill, look.border, 1.5, 4)
 	render.Place(box, x+gap, y+gap, w-2*gap, h-2*gap)
 	render.Place(number, x+(w-size.Width)/2, y+(h-size.Height)/2, size.Width, size.Height)

@@ -47,7 +47,9 @@ func NewLegendSwatch(segment BarSegment) *StackedBar {
 
 // segmentWidths divides width among the segments, with gap between visible ones.
 func (s *StackedBar) segmentWidths(width, gap float32) []float32 {
-	out, total, seen := make([]float32, len(s.segments)), 0, 0
+	out := make([]float32, len(s.segments))
+	total := 0
+	seen := 0
 	for _, p := range s.segments {
 		if p.Count > 0 {
 			total, seen = total+p.Count, seen+1
@@ -65,7 +67,8 @@ func (s *StackedBar) segmentWidths(width, gap float32) []float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (s *StackedBar) CreateRenderer() fyne.WidgetRenderer {
-	boxes, objects := make([]*canvas.Rectangle, len(s.segments)), make([]fyne.CanvasObject, len(s.segments))
+	boxes := make([]*canvas.Rectangle, len(s.segments))
+	objects := make([]fyne.CanvasObject, len(s.segments))
 	for i := range s.segments {
 		boxes[i] = render.NewRect()
 		objects[i] = boxes[i]
@@ -74,7 +77,8 @@ func (s *StackedBar) CreateRenderer() fyne.WidgetRenderer {
 		x, gap := float32(0), theme.Scaled(4)
 		for i, w := range s.segmentWidths(size.Width, gap) {
 			render.Place(boxes[i], x, 0, w, size.Height)
-			if boxes[i].Hidden = w == 0; w > 0 {
+			boxes[i].Hidden = w == 0
+			if w > 0 {
 				x += w + gap
 			}
 		}

@@ -37,10 +37,12 @@ var (
 
 // Start makes the clock run until stop is called. It calls requestUpdate when the screen needs an update.
 func Start(requestUpdate func()) (stop func()) {
-	update, timer = requestUpdate, time.AfterFunc(0, func() { mainthread.Do(tick) })
+	timer = time.AfterFunc(0, func() { mainthread.Do(tick) })
+	update = requestUpdate
 	return func() {
 		timer.Stop()
-		update, timer = nil, nil
+		update = nil
+		timer = nil
 	}
 }
 
@@ -89,13 +91,16 @@ func schedule() {
 	if timer == nil {
 		return
 	}
-	wait, isNeeded := time.Until(updateAt), !updateAt.IsZero()
+	wait := time.Until(updateAt)
+	isNeeded := !updateAt.IsZero()
 	for _, f := range followers {
 		if d := untilNext(time.Second, f.origin); !isNeeded || d < wait {
-			wait, isNeeded = d, true
+			wait = d
+			isNeeded = true
 		}
 	}
-	if timer.Stop(); isNeeded {
+	timer.Stop()
+	if isNeeded {
 		timer.Reset(wait)
 	}
 }
@@ -116,7 +121,8 @@ func tick() {
 			needsUpdate = true
 		}
 	}
-	if schedule(); needsUpdate {
+	schedule()
+	if needsUpdate {
 		update()
 	}
 }

@@ -72,7 +72,9 @@ func nearestDate(m time.Month, d int, now time.Time) (best Date, ok bool) {
 	for y := now.Year() - 1; y <= now.Year()+1; y++ {
 		if x, exists := NewValidDate(y, m, d); exists {
 			if far := x.AtMinuteOfDay(12 * 60).Sub(now).Abs(); far < least {
-				best, ok, least = x, true, far
+				best = x
+				ok = true
+				least = far
 			}
 		}
 	}

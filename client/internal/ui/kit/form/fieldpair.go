@@ -55,7 +55,8 @@ func (r fieldPairRenderer) Layout(size fyne.Size) {
 	half, beside := r.columnWidth(size.Width)
 	x, y := half+theme.Scaled(theme.Gap), float32(0)
 	if !beside {
-		x, y = 0, r.first.HeightFor(half)+theme.Scaled(theme.Gap)
+		x = 0
+		y = r.first.HeightFor(half) + theme.Scaled(theme.Gap)
 	}
 	r.first.Move(fyne.NewPos(0, 0))
 	r.first.Resize(fyne.NewSize(half, r.first.HeightFor(half)))

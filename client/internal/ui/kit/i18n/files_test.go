@@ -46,7 +46,8 @@ func TestReformattedFilesGiveTheSameTable(t *testing.T) {
 
 // Both translation files must have the same keys and placeholders, and all texts must be non-empty and in NFC.
 func TestTranslationFilesAreConsistent(t *testing.T) {
-	vi, en := translationsByLanguage[Vietnamese](), translationsByLanguage[English]()
+	vi := translationsByLanguage[Vietnamese]()
+	en := translationsByLanguage[English]()
 	for key, text := range vi {
 		other, ok := en[key]
 		if !ok {

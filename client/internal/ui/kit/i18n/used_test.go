@@ -31,7 +31,8 @@ var translationKeyPattern = regexp.MustCompile(`"([a-z_]+)(\.[a-z0-9_]+)+"`)
 // Some translation keys are stored in lookup tables instead of being passed directly to T. This test therefore requires
 // a translation for every string literal that starts with a known key prefix.
 func TestNoKeyInLookupTablesIsMissing(t *testing.T) {
-	families, known := map[string]bool{}, map[string]bool{}
+	families := map[string]bool{}
+	known := map[string]bool{}
 	for key := range translationsByLanguage[Vietnamese]() {
 		family, _, _ := strings.Cut(key, ".")
 		families[family] = true

@@ -81,7 +81,8 @@ func (c *openCalendar) moveTo(day time.Time) {
 	}
 	month := NewMonthCalendar(strings.Fields(i18n.T("date.week")), (int(first.Weekday())+6)%7, days, func(n int) { c.pick(first.AddDate(0, 0, n-1)) })
 	c.title.SetText(i18n.T("search_meetings.month", first.Format("01/2006")))
-	if c.grid.Objects = []fyne.CanvasObject{month}; c.NoneLabel != "" {
+	c.grid.Objects = []fyne.CanvasObject{month}
+	if c.NoneLabel != "" {
 		c.grid.Objects = append(c.grid.Objects, widget.NewButton(c.NoneLabel, widget.ButtonPlain, func() { c.pick(time.Time{}) }))
 	}
 	c.popup.Refresh()

@@ -114,14 +114,16 @@ func (c *Choice) CreateRenderer() fyne.WidgetRenderer {
 	objects := []fyne.CanvasObject{background}
 	var dividers []fyne.CanvasObject // one before each segment but the first
 	for i, p := range c.segments {
-		if objects = append(objects, p); i > 0 {
+		objects = append(objects, p)
+		if i > 0 {
 			dividers = append(dividers, widget.Divider())
 		}
 	}
 	objects = append(objects, dividers...)
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
-		widths, n := c.segmentWidths(size.Width), c.columnCount(size.Width)
+		widths := c.segmentWidths(size.Width)
+		n := c.columnCount(size.Width)
 		x, y := float32(0), float32(0)
 		for i, p := range c.segments {
 			if widths == nil && n > 1 {
@@ -140,7 +142,9 @@ func (c *Choice) CreateRenderer() fyne.WidgetRenderer {
 		}
 		for i, line := range dividers {
 			const inset = 8
-			if at, s := c.segments[i+1].Position(), c.segments[i+1].Size(); at.X > 0 {
+			at := c.segments[i+1].Position()
+			s := c.segments[i+1].Size()
+			if at.X > 0 {
 				render.Place(line, at.X, at.Y+inset, 1, s.Height-2*inset)
 			} else {
 				render.Place(line, inset, at.Y, size.Width-2*inset, 1)
@@ -186,7 +190,9 @@ func (p *choiceSegment) HeightFor(width float32) float32 {
 }
 
 func (p *choiceSegment) CreateRenderer() fyne.WidgetRenderer {
-	background, ring, word := render.NewRect(), render.NewRect(), widget.NewText(p.label, p.style())
+	background := render.NewRect()
+	ring := render.NewRect()
+	word := widget.NewText(p.label, p.style())
 	layout := func(size fyne.Size) {
 		const edge = 4
 		render.Place(background, edge, edge, size.Width-2*edge, size.Height-2*edge)
@@ -197,7 +203,8 @@ func (p *choiceSegment) CreateRenderer() fyne.WidgetRenderer {
 	refresh := func() {
 		var fill, border fyne.ThemeColorName
 		if p.selected {
-			fill, border = theme.AccentBackground, theme.AccentColor // only the next step is filled
+			fill = theme.AccentBackground
+			border = theme.AccentColor // only the next step is filled
 		}
 		render.StyleRect(background, fill, border, 2, theme.SmallCornerRadius)
 		p.PaintFocusRing(ring, theme.CornerRadius)

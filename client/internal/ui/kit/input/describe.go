@@ -17,10 +17,13 @@ func (l *textEntry) Describe() a11y.Description {
 	f := l.field
 	d := a11y.Description{Role: a11y.RoleTextBox, Name: cmp.Or(f.Label(), f.hint(), i18n.T("a11y.text_field")), Value: l.Text, Help: f.help, Disabled: l.Disabled()}
 	if l.Password {
-		d.Role, d.Value = a11y.RolePassword, masked(l.Text)
+		d.Role = a11y.RolePassword
+		d.Value = masked(l.Text)
 	}
 	if f.invalid {
-		d.Invalid, d.Help, d.Status = true, f.message.Text(), f.message.Text()
+		d.Invalid = true
+		d.Help = f.message.Text()
+		d.Status = f.message.Text()
 	}
 	return d
 }
@@ -29,7 +32,8 @@ func (l *textEntry) Describe() a11y.Description {
 func (p *PINPad) Describe() a11y.Description {
 	d := a11y.Description{Role: a11y.RoleKeypad, Name: i18n.T("a11y.pin"), Value: masked(p.digits), Help: p.message.Text()}
 	// While the user must wait, the message counts the seconds.
-	if d.Invalid = p.message.Style().Color == theme.NegativeColor; d.Invalid {
+	d.Invalid = p.message.Style().Color == theme.NegativeColor
+	if d.Invalid {
 		d.Status = d.Help
 		if p.busy {
 			d.Status = i18n.T("a11y.pin_wait")

@@ -41,7 +41,9 @@ type Popup interface {
 // itself: create another one for a new value.
 func NewDropDownField(label, text, placeholder string, popup Popup) *DropDown {
 	d := NewDropDown(label, MenuLabels(text), 0, nil)
-	if d.Placeholder, d.popup = placeholder, popup; text == "" {
+	d.Placeholder = placeholder
+	d.popup = popup
+	if text == "" {
 		d.selected = -1
 	}
 	return d
@@ -58,7 +60,8 @@ func (d *DropDown) SetSelected(index int) { d.SetOptions(d.options, index) }
 
 // SetOptions replaces the options and the selection without calling OnSelected.
 func (d *DropDown) SetOptions(options []MenuOption, selected int) {
-	d.options, d.selected = options, selected
+	d.options = options
+	d.selected = selected
 	d.Refresh()
 }
 
@@ -127,10 +130,15 @@ func (d *DropDown) HeightFor(width float32) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (d *DropDown) CreateRenderer() fyne.WidgetRenderer {
-	box, arrow, value := render.NewRect(), render.NewIconRaster(), widget.NewText("", widget.StyleBody)
+	box := render.NewRect()
+	arrow := render.NewIconRaster()
+	value := widget.NewText("", widget.StyleBody)
 	layout := func(size fyne.Size) {
-		top, side, width := d.labelHeight(size.Width), theme.Scaled(theme.IconSize), size.Width-theme.Scaled(textLeft+textRight)
-		height, textHeight := size.Height-top, value.HeightFor(width)
+		top := d.labelHeight(size.Width)
+		side := theme.Scaled(theme.IconSize)
+		width := size.Width - theme.Scaled(textLeft+textRight)
+		height := size.Height - top
+		textHeight := value.HeightFor(width)
 		render.Place(d.label, 0, 0, size.Width, max(top-theme.Scaled(4), 0))
 		render.Place(box, 0, top, size.Width, height)
 		render.Place(value, theme.Scaled(textLeft), top+(height-textHeight)/2, width, textHeight)

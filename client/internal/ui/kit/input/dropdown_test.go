@@ -113,7 +113,8 @@ func TestPopupsFitSmallWindows(t *testing.T) {
 func TestCalendarKeepsItsHeightAcrossMonths(t *testing.T) {
 	uitest.App(theme.Options{})
 	week := strings.Fields("T2 T3 T4 T5 T6 T7 CN")
-	short, long := input.NewMonthCalendar(week, 0, make([]input.CalendarDayState, 28), nil), input.NewMonthCalendar(week, 6, make([]input.CalendarDayState, 31), nil)
+	short := input.NewMonthCalendar(week, 0, make([]input.CalendarDayState, 28), nil)
+	long := input.NewMonthCalendar(week, 6, make([]input.CalendarDayState, 31), nil)
 	if a, b := short.HeightFor(330), long.HeightFor(330); a != b {
 		t.Errorf("heights %v and %v", a, b)
 	}

@@ -143,7 +143,9 @@ func NewSearchField(hintKey string) *TextField {
 func NewTextArea(label, hint string, lines int) *TextField {
 	l := newTextEntry()
 	f := newField(l, label, hint)
-	l.MultiLine, l.Wrapping, l.Scroll = true, fyne.TextWrapWord, fyne.ScrollVerticalOnly
+	l.MultiLine = true
+	l.Wrapping = fyne.TextWrapWord
+	l.Scroll = fyne.ScrollVerticalOnly
 	l.SetMinRowsVisible(lines)
 	f.wheelInterceptor.Hide() // the wheel scrolls the entry's own text
 	return f
@@ -158,7 +160,8 @@ func NewPasswordField(label, hint string) *TextField {
 
 func newField(entry *textEntry, label, hint string) *TextField {
 	f := &TextField{entry: entry, wheelInterceptor: newMouseWheelInterceptor(), hint: func() string { return hint }, label: widget.NewText(label, widget.StyleSecondary), message: widget.NewText("", widget.StyleSecondary)}
-	entry.field, entry.PlaceHolder = f, hint
+	entry.field = f
+	entry.PlaceHolder = hint
 	entry.Scroll = fyne.ScrollHorizontalOnly
 	entry.OnChanged = func(s string) {
 		if entry.hasFocus {
@@ -232,7 +235,8 @@ func (f *TextField) SetTextAndMoveToEnd(text string) {
 
 // Resize completes SetTextAndMoveToEnd, because Fyne finds the last line only in an entry that has a width.
 func (l *textEntry) Resize(size fyne.Size) {
-	if l.Entry.Resize(size); l.movesToEnd && size.Width > 0 {
+	l.Entry.Resize(size)
+	if l.movesToEnd && size.Width > 0 {
 		l.movesToEnd = false
 		l.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyPageDown})
 	}

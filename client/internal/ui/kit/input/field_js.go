@@ -92,7 +92,8 @@ func (k *htmlInput) onTouchEnd(touch js.Value) {
 	if fingers.Length() != 1 || !k.containsTouch(fingers.Index(0)) {
 		return
 	}
-	k.keyboardRequested, k.isRestoringFocus = true, true
+	k.keyboardRequested = true
+	k.isRestoringFocus = true
 	k.element.Call("blur")
 	k.element.Call("focus", map[string]any{"preventScroll": true})
 	k.isRestoringFocus = false
@@ -100,7 +101,9 @@ func (k *htmlInput) onTouchEnd(touch js.Value) {
 
 // containsTouch reports whether a touch is over the input.
 func (k *htmlInput) containsTouch(touch js.Value) bool {
-	at, x, y := k.element.Call("getBoundingClientRect"), touch.Get("clientX").Float(), touch.Get("clientY").Float()
+	at := k.element.Call("getBoundingClientRect")
+	x := touch.Get("clientX").Float()
+	y := touch.Get("clientY").Float()
 	return x >= at.Get("left").Float() && x <= at.Get("right").Float() && y >= at.Get("top").Float() && y <= at.Get("bottom").Float()
 }
 
@@ -162,14 +165,16 @@ func (k *htmlInput) stop() {
 	js.Global().Call("clearInterval", k.timer)
 	render.CallIfSet(k.entry.releaseHTMLInput)
 	k.entry.releaseHTMLInput = nil
-	k.entry, k.appliedStyle = nil, ""
+	k.entry = nil
+	k.appliedStyle = ""
 	k.element.Call("removeAttribute", "class")
 	k.element.Set("value", "") // a password or a private note must not stay in the page
 }
 
 // onInput copies the input's value to the entry.
 func (k *htmlInput) onInput() {
-	l, text := k.entry, k.element.Get("value").String()
+	l := k.entry
+	text := k.element.Get("value").String()
 	if l == nil {
 		return
 	}
@@ -290,9 +295,11 @@ func locate(entry *textEntry) (at placement, shown bool) {
 			if shown || o == nil || !o.Visible() {
 				continue
 			}
-			at, shown = placement{parent.Add(o.Position()), parent.top, parent.bottom}, o == fyne.CanvasObject(entry)
+			at = placement{parent.Add(o.Position()), parent.top, parent.bottom}
+			shown = o == fyne.CanvasObject(entry)
 			if _, clips := o.(fyne.Scrollable); clips {
-				at.top, at.bottom = max(at.top, at.Y), min(at.bottom, at.Y+o.Size().Height)
+				at.top = max(at.top, at.Y)
+				at.bottom = min(at.bottom, at.Y+o.Size().Height)
 			}
 			switch o := o.(type) {
 			case *fyne.Container:

@@ -14,10 +14,12 @@ import (
 
 func TestCursorStaysAtTheEndWhenTheTextWraps(t *testing.T) {
 	uitest.App(theme.Options{})
-	f, text := input.NewTextArea("", "", 4), strings.Repeat("Giao Sở Tài chính chủ trì. ", 8)+"\nHạn"
+	f := input.NewTextArea("", "", 4)
+	text := strings.Repeat("Giao Sở Tài chính chủ trì. ", 8) + "\nHạn"
 	f.SetTextAndMoveToEnd(text)
 	test.NewTempWindow(t, f).Resize(fyne.NewSize(400, 400))
-	if f.Focusable().TypedRune(':'); f.Text() != text+":" {
+	f.Focusable().TypedRune(':')
+	if f.Text() != text+":" {
 		t.Errorf("got %q", f.Text())
 	}
 }

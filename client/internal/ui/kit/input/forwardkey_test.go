@@ -13,7 +13,9 @@ import (
 // F1 must open the help whichever widget has focus.
 func TestUnhandledKeysReachCanvas(t *testing.T) {
 	test.NewTempApp(t)
-	button, field, card := widget.NewButton("Lưu", widget.ButtonFilled, func() {}), NewTextField("Tên", ""), widget.NewCard(widget.CardData{Title: "Nội dung"}, func() {})
+	button := widget.NewButton("Lưu", widget.ButtonFilled, func() {})
+	field := NewTextField("Tên", "")
+	card := widget.NewCard(widget.CardData{Title: "Nội dung"}, func() {})
 	w := test.NewWindow(widget.Column(0, button, field, card))
 	defer w.Close()
 	var typed []fyne.KeyName

@@ -40,7 +40,8 @@ func (f *TextField) MoveCursorTo(at fyne.Position) {
 
 // typedVerticalKey handles the Up and Down keys.
 func (l *textEntry) typedVerticalKey(e *fyne.KeyEvent) {
-	row, hadSelection := l.CursorRow, l.SelectedText() != ""
+	row := l.CursorRow
+	hadSelection := l.SelectedText() != ""
 	l.Entry.TypedKey(e)
 	switch {
 	case l.CursorRow != row || hadSelection || l.SelectedText() != "":

@@ -123,10 +123,12 @@ func (m *openMenu) filter(query string) {
 		all[i] = i
 	}
 	found := text.FilterByName(all, query, func(i int) string { return m.Options[i].Label + " " + m.Options[i].Detail })
-	m.rows, m.list.Objects = nil, nil
+	m.rows = nil
+	m.list.Objects = nil
 	for _, i := range found[:min(len(found), maxVisibleOptions)] {
 		row := newMenuRow(m, i)
-		m.rows, m.list.Objects = append(m.rows, row), append(m.list.Objects, row)
+		m.rows = append(m.rows, row)
+		m.list.Objects = append(m.list.Objects, row)
 	}
 	var note string
 	switch {
@@ -222,9 +224,11 @@ func (r *MenuRow) HeightFor(width float32) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (r *MenuRow) CreateRenderer() fyne.WidgetRenderer {
-	background, mark := render.NewRect(), render.NewIconRaster()
+	background := render.NewRect()
+	mark := render.NewIconRaster()
 	layout := func(size fyne.Size) {
-		side, width := theme.Scaled(20), size.Width-theme.Scaled(menuTextLeft+8)
+		side := theme.Scaled(20)
+		width := size.Width - theme.Scaled(menuTextLeft+8)
 		height := widget.HeightFor(r.texts, width)
 		render.Place(background, 0, 0, size.Width, size.Height)
 		render.Place(mark, theme.Scaled(10), (size.Height-side)/2, side, side)

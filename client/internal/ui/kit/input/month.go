@@ -66,9 +66,12 @@ func (m *MonthCalendar) rowHeight() float32 {
 
 // arrange positions the weekday names and day cells and returns the total height.
 func (m *MonthCalendar) arrange(width float32, place func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
-	columns, y, first := m.columnCount(width), float32(0), 0
+	columns := m.columnCount(width)
+	y := float32(0)
+	first := 0
 	// Limit the width so that the month can be read at a glance.
-	w, h := min(width, theme.Scaled(560))/float32(columns), m.rowHeight()
+	w := min(width, theme.Scaled(560)) / float32(columns)
+	h := m.rowHeight()
 	if columns == len(m.weekdayNames) {
 		first = m.firstWeekday
 		for _, n := range m.weekdayNames {
@@ -131,7 +134,9 @@ func (c *dayCell) style() widget.Style {
 }
 
 func (c *dayCell) CreateRenderer() fyne.WidgetRenderer {
-	background, ring, word := render.NewRect(), render.NewRect(), widget.NewText(c.dayNumberText, c.style())
+	background := render.NewRect()
+	ring := render.NewRect()
+	word := widget.NewText(c.dayNumberText, c.style())
 	layout := func(size fyne.Size) {
 		render.Place(background, 2, 2, size.Width-4, size.Height-4)
 		render.Place(ring, 0, 0, size.Width, size.Height)

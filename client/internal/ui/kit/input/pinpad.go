@@ -111,9 +111,12 @@ func (p *PINPad) SetBusy(busy bool) {
 
 func (p *PINPad) update() {
 	dots := strings.Repeat("•", len(p.digits))
-	icon, word := icons.Eye, i18n.T("pin.show")
+	icon := icons.Eye
+	word := i18n.T("pin.show")
 	if p.digitsVisible {
-		dots, icon, word = p.digits, icons.EyeOff, i18n.T("pin.hide")
+		dots = p.digits
+		icon = icons.EyeOff
+		word = i18n.T("pin.hide")
 	}
 	p.digitsText.SetText(dots)
 	p.revealButton.Set(icon, word)
@@ -171,7 +174,8 @@ func (p *PINPad) CreateRenderer() fyne.WidgetRenderer {
 		objects = append(objects, k)
 	}
 	layout := func(size fyne.Size) {
-		h, showW := theme.Scaled(64), p.revealButton.MinSize().Width
+		h := theme.Scaled(64)
+		showW := p.revealButton.MinSize().Width
 		render.Place(box, 0, 0, size.Width, h)
 		inner := size.Width - showW - theme.Scaled(8+6)
 		fh := p.digitsText.HeightFor(inner)
@@ -182,9 +186,11 @@ func (p *PINPad) CreateRenderer() fyne.WidgetRenderer {
 		p.placeKeys(size.Width, h+theme.Scaled(12)+mh)
 	}
 	refresh := func() {
-		border, stroke := theme.BorderColor, float32(1.5)
+		border := theme.BorderColor
+		stroke := float32(1.5)
 		if p.focused {
-			border, stroke = theme.AccentColor, 2.5
+			border = theme.AccentColor
+			stroke = 2.5
 		}
 		render.StyleRect(box, theme.CardBackground, border, stroke, theme.CornerRadius)
 	}
@@ -197,11 +203,14 @@ func (p *PINPad) CreateRenderer() fyne.WidgetRenderer {
 
 func (p *PINPad) placeKeys(width, top float32) {
 	gap := theme.Scaled(pinKeyGap)
-	w, h := (width-2*gap)/3, theme.Scaled(widget.ButtonHeightExtraLarge)
+	w := (width - 2*gap) / 3
+	h := theme.Scaled(widget.ButtonHeightExtraLarge)
 	// Use an icon for the submit key if its label does not fit.
-	label, icon := i18n.T("pin.enter"), icons.Name("")
+	label := i18n.T("pin.enter")
+	icon := icons.Name("")
 	if widget.NewButton(label, widget.ButtonFilled, nil).WithHeight(widget.ButtonHeightExtraLarge).NaturalWidth() > w {
-		label, icon = "", icons.Check
+		label = ""
+		icon = icons.Check
 	}
 	p.submitButton.SetLabel(label)
 	p.submitButton.SetIcon(icon)

@@ -48,7 +48,8 @@ func (p *popup) show(anchor fyne.CanvasObject) bool {
 		return false
 	}
 	p.canvas = c
-	p.anchorAt, p.anchorSize = driver.AbsolutePositionForObject(anchor), anchor.Size()
+	p.anchorAt = driver.AbsolutePositionForObject(anchor)
+	p.anchorSize = anchor.Size()
 	p.Resize(c.Size())
 	layer.Show(c, layer.Layer{Level: layer.Dialog, Object: p, OnKey: p.typedKey})
 	return true
@@ -99,13 +100,15 @@ func (p *popup) headerHeight(width float32) float32 {
 
 // panelBounds places the panel below the anchor, or above it if it fits better there.
 func (p *popup) panelBounds(window fyne.Size) (fyne.Position, fyne.Size) {
-	margin, padding := theme.Scaled(popupMargin), theme.Scaled(popupPadding)
+	margin := theme.Scaled(popupMargin)
+	padding := theme.Scaled(popupPadding)
 	width := min(max(p.anchorSize.Width, theme.Scaled(p.minWidth)), theme.Scaled(560), window.Width-2*margin)
 	x := max(min(p.anchorAt.X, window.Width-margin-width), margin)
 	inner := width - 2*padding
 	height := min(p.headerHeight(inner)+widget.HeightFor(p.content, inner)+2*padding, theme.Scaled(maxPopupHeight))
 	bottom := p.anchorAt.Y + p.anchorSize.Height
-	above, below := p.anchorAt.Y-margin, window.Height-margin-bottom
+	above := p.anchorAt.Y - margin
+	below := window.Height - margin - bottom
 	switch {
 	case below >= height || below >= above && below >= theme.Scaled(minPopupHeight):
 		return fyne.NewPos(x, bottom), fyne.NewSize(width, min(height, below))
@@ -126,7 +129,9 @@ func (p *popup) CreateRenderer() fyne.WidgetRenderer {
 	layout := func(window fyne.Size) {
 		at, size := p.panelBounds(window)
 		padding := theme.Scaled(popupPadding)
-		x, y, width := at.X+padding, at.Y+padding, size.Width-2*padding
+		x := at.X + padding
+		y := at.Y + padding
+		width := size.Width - 2*padding
 		header := p.headerHeight(width)
 		render.Place(panel, at.X, at.Y, size.Width, size.Height)
 		if p.header != nil {

@@ -33,7 +33,8 @@ const swatchSize = 44
 
 // CreateRenderer implements fyne.Widget.
 func (s *Swatch) CreateRenderer() fyne.WidgetRenderer {
-	ring, dot := canvas.NewCircle(color.Transparent), canvas.NewCircle(s.color)
+	ring := canvas.NewCircle(color.Transparent)
+	dot := canvas.NewCircle(s.color)
 	focus := render.NewRect()
 	layout := func(size fyne.Size) {
 		middle := fyne.NewPos(size.Width/2, size.Height/2)
@@ -48,10 +49,13 @@ func (s *Swatch) CreateRenderer() fyne.WidgetRenderer {
 	refresh := func() {
 		s.PaintFocusRing(focus, theme.SmallCornerRadius)
 		dot.FillColor = s.color
-		dot.StrokeColor, dot.StrokeWidth = theme.Color(theme.SeparatorColor), 1
-		ring.StrokeColor, ring.StrokeWidth = color.Transparent, 0
+		dot.StrokeColor = theme.Color(theme.SeparatorColor)
+		dot.StrokeWidth = 1
+		ring.StrokeColor = color.Transparent
+		ring.StrokeWidth = 0
 		if s.selected {
-			ring.StrokeColor, ring.StrokeWidth = theme.Color(theme.AccentColor), 3
+			ring.StrokeColor = theme.Color(theme.AccentColor)
+			ring.StrokeWidth = 3
 		}
 	}
 	return render.NewRenderer(s, layout, func() fyne.Size { return fyne.NewSquareSize(theme.Scaled(swatchSize)) }, refresh, focus, ring, dot)

@@ -15,7 +15,8 @@ import (
 func TestMobileBackKey(t *testing.T) {
 	test.NewTempApp(t)
 	back := &fyne.KeyEvent{Name: mobile.KeyBack}
-	button, field := widget.NewButton("Lưu", widget.ButtonFilled, func() {}), NewTextField("Tên", "")
+	button := widget.NewButton("Lưu", widget.ButtonFilled, func() {})
+	field := NewTextField("Tên", "")
 	w := test.NewWindow(widget.Column(0, button, field))
 	defer w.Close()
 	heard := 0
@@ -43,7 +44,8 @@ func TestFieldStaysAboveTheKeyboard(t *testing.T) {
 	test.NewTempApp(t)
 	space := canvas.NewRectangle(nil)
 	space.SetMinSize(fyne.NewSize(100, 500))
-	field, other := NewTextField("Tên", ""), NewTextField("", "")
+	field := NewTextField("Tên", "")
+	other := NewTextField("", "")
 	s := widget.NewScroll(widget.Column(0, space, field))
 	field.OnFocus(func() { s.KeepVisible(field) })
 	w := test.NewWindow(widget.NewTopMiddleBottomLayout(other, s, nil))

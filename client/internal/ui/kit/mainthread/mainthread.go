@@ -53,7 +53,8 @@ func Hold() (release func()) {
 			held.Lock()
 			work := held.work
 			more = len(work) > 0
-			held.work, held.isActive = nil, more
+			held.work = nil
+			held.isActive = more
 			held.Unlock()
 			for _, f := range work {
 				submit(f)

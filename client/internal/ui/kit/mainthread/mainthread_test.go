@@ -37,7 +37,8 @@ func TestDoDropsWorkOffTheUIGoroutine(t *testing.T) {
 
 func TestHeldWorkRunsInOrderAfterTheRelease(t *testing.T) {
 	defer ReplaceRunner(func(f func()) { f() })() // as Fyne does before its loop runs
-	release, order := Hold(), ""
+	release := Hold()
+	order := ""
 	Do(func() { Do(func() { order += "d" }); order += "b" })
 	Do(func() { order += "c" })
 	order += "a"

@@ -24,7 +24,8 @@ func DoAfterTap(f func()) {
 			f()
 			return
 		}
-		if postponed = append(postponed, f); len(postponed) == 1 {
+		postponed = append(postponed, f)
+		if len(postponed) == 1 {
 			runPostponed()
 		}
 	})

@@ -82,7 +82,8 @@ func (t *Draft) save() {
 	if t.closed {
 		return
 	}
-	changed, now := false, make([]draftField, len(t.fields))
+	changed := false
+	now := make([]draftField, len(t.fields))
 	for i, f := range t.fields {
 		now[i] = draftField{t.initialTexts[i], f.Text(), t.baseText}
 		changed = changed || now[i].OriginalText != now[i].Text && now[i].Text != t.prefilledText

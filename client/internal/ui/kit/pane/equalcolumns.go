@@ -31,7 +31,8 @@ func (l *equalColumnsOrStackLayout) itemWidth(n int, width float32) (each float3
 
 func (l *equalColumnsOrStackLayout) HeightFor(objects []fyne.CanvasObject, width float32) float32 {
 	each, sideBySide := l.itemWidth(len(objects), width)
-	total, highest := theme.Scaled(l.gap)*float32(max(len(objects)-1, 0)), float32(0)
+	total := theme.Scaled(l.gap) * float32(max(len(objects)-1, 0))
+	highest := float32(0)
 	for _, o := range objects {
 		h := widget.HeightFor(o, each)
 		total, highest = total+h, max(highest, h)

@@ -85,7 +85,8 @@ func (h focusState) restore(o fyne.CanvasObject) {
 	all := tabStops(o)
 	best, far := -1, 0
 	for n, s := range all {
-		if d := max(n-h.index, h.index-n); s.label == h.label && reflect.TypeOf(s.target) == reflect.TypeOf(h.target) && (best < 0 || d < far) {
+		d := max(n-h.index, h.index-n)
+		if s.label == h.label && reflect.TypeOf(s.target) == reflect.TypeOf(h.target) && (best < 0 || d < far) {
 			best, far = n, d
 		}
 	}

@@ -24,19 +24,22 @@ func TestFocusSurvivesRebuildsBetweenTwoFrames(t *testing.T) {
 		button = widget.NewButton("second", widget.ButtonTinted, func() {})
 		return widget.Column(0, widget.NewButton("first", widget.ButtonTinted, func() {}), button)
 	}
-	s, part := NewStack(draw()), NewSpaceFillingComponent()
+	s := NewStack(draw())
+	part := NewSpaceFillingComponent()
 	c := test.NewTempWindow(t, s.Object()).Canvas()
 	app := fyne.CurrentApp()
 	fyne.SetCurrentApp(appBeforeFrame{app})
 	defer fyne.SetCurrentApp(app)
 	c.Focus(button)
-	if s.SetBase(draw); c.Focused() != button {
+	s.SetBase(draw)
+	if c.Focused() != button {
 		t.Error("a new base page loses the focus")
 	}
 	s.Push(Page{Object: part.Object()})
 	part.RebuildIfChanged(1, draw)
 	c.Focus(button)
-	if part.RebuildIfChanged(2, draw); c.Focused() != button {
+	part.RebuildIfChanged(2, draw)
+	if c.Focused() != button {
 		t.Error("a rebuilt component loses the focus")
 	}
 }

@@ -90,7 +90,8 @@ func NewNavigation(m NavigationModel, c fyne.Canvas, open func(id string)) fyne.
 		items = append(items, newItem(e, m.Form, func() { open(e.ID) }))
 	}
 	if len(rest) > 0 {
-		more, menu := moreEntry(), []widget.MenuItem{}
+		more := moreEntry()
+		menu := []widget.MenuItem{}
 		for _, e := range rest {
 			more.IsSelected = more.IsSelected || e.IsSelected
 			menu = append(menu, widget.MenuItem{Icon: e.Icon, Label: e.Label, Run: func() { open(e.ID) }})
@@ -151,7 +152,8 @@ func (m NavigationModel) split() (shown, rest []NavigationEntry) {
 		free -= height(e)
 	}
 	for i, e := range m.Entries {
-		if free -= height(e); free < 0 || i < len(m.Entries)-1 && free < height(moreEntry()) {
+		free -= height(e)
+		if free < 0 || i < len(m.Entries)-1 && free < height(moreEntry()) {
 			return m.Entries[:i], m.Entries[i:]
 		}
 	}

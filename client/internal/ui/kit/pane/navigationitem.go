@@ -30,7 +30,8 @@ func newItem(e NavigationEntry, form NavigationForm, onPress func()) *Navigation
 	}
 	_, style.Color = i.colors()
 	style.Bold = e.IsSelected
-	i.label, i.OnPress = widget.NewText(e.Label, style), onPress
+	i.label = widget.NewText(e.Label, style)
+	i.OnPress = onPress
 	i.ExtendBaseWidget(i)
 	return i
 }
@@ -69,10 +70,14 @@ func (i *NavigationItem) HeightFor(width float32) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (i *NavigationItem) CreateRenderer() fyne.WidgetRenderer {
-	background, icon, circle, count := render.NewRect(), render.NewIconRaster(), render.NewRect(), &canvas.Text{}
+	background := render.NewRect()
+	icon := render.NewIconRaster()
+	circle := render.NewRect()
+	count := &canvas.Text{}
 	layout := func(size fyne.Size) {
 		background.Resize(size)
-		side, countSide := theme.Scaled(theme.IconSize), theme.Scaled(countSize)
+		side := theme.Scaled(theme.IconSize)
+		countSide := theme.Scaled(countSize)
 		countAt := fyne.NewPos(size.Width/2+side/2, theme.Scaled(3))
 		if indent := theme.Scaled(sidebarIndent); i.form == NavigationSidebar {
 			h := i.label.HeightFor(size.Width - indent)
@@ -107,7 +112,8 @@ func (i *NavigationItem) CreateRenderer() fyne.WidgetRenderer {
 			mark = "!"
 		}
 		widget.SetCanvasText(count, mark, style.Centered())
-		circle.Hidden, count.Hidden = mark == "0", mark == "0" && i.entry.Shortcut == ""
+		circle.Hidden = mark == "0"
+		count.Hidden = mark == "0" && i.entry.Shortcut == ""
 		if i.entry.Shortcut != "" {
 			widget.SetCanvasText(count, i.entry.Shortcut, widget.Style{Size: theme.SmallTextSize, Color: ink})
 		}

@@ -83,8 +83,12 @@ func (r *Remote[T]) Load(h *Host, request protocol.Request[T], done func(T, erro
 	}
 	// Reading a value again shows no progress, because a rebuild for each poll would disturb the user.
 	showsProgress := !isRead(call) || !r.IsLoaded || r.Err != nil
-	r.host, r.pending, r.newest, r.Err = h, append(r.pending, call), call, nil
-	if r.Revision++; showsProgress {
+	r.host = h
+	r.pending = append(r.pending, call)
+	r.newest = call
+	r.Err = nil
+	r.Revision++
+	if showsProgress {
 		h.Refresh()
 	}
 	Fetch(h, request, func(value T, err error) { r.receive(call, value, err, done) })
@@ -97,13 +101,16 @@ func (r *Remote[T]) receive(call *protocol.Call, value T, err error, done func(T
 	case !isNewest && isRead(call):
 		return
 	case err != nil:
-		r.Err, r.errIsOfRead = err, isRead(call)
+		r.Err = err
+		r.errIsOfRead = isRead(call)
 	case isNewest:
-		r.Value, r.IsLoaded = value, true
+		r.Value = value
+		r.IsLoaded = true
 	case !r.IsPending() && r.Err == nil:
 		defer r.Reload() // the server answered the newest request before it made this change
 	}
-	if r.Revision++; done != nil {
+	r.Revision++
+	if done != nil {
 		done(value, err)
 	}
 	r.host.Refresh()
@@ -118,7 +125,10 @@ func (r *Remote[T]) Reload() {
 
 // Set stores a value that arrived by another request, such as a form's. It replaces the replies that are still awaited.
 func (r *Remote[T]) Set(value T) {
-	r.Value, r.IsLoaded, r.Err, r.newest = value, true, nil, nil
+	r.Value = value
+	r.IsLoaded = true
+	r.Err = nil
+	r.newest = nil
 	r.Revision++
 }
 
@@ -131,7 +141,8 @@ func (r *Remote[T]) Clear() {
 // ShowError sets Err to the result of another action on the page, which may be nil, and refreshes the screen. Load
 // must have been called.
 func (r *Remote[T]) ShowError(err error) {
-	r.Err, r.errIsOfRead = err, false
+	r.Err = err
+	r.errIsOfRead = false
 	r.Revision++
 	r.host.Refresh()
 }

@@ -82,7 +82,8 @@ func TestClosedScreenIgnoresResponses(t *testing.T) {
 	r, h, server := newRemote(t)
 	r.Load(h, readName.At(), nil)
 	h.Close()
-	if (*server)[0]("late", nil); r.IsLoaded {
+	(*server)[0]("late", nil)
+	if r.IsLoaded {
 		t.Error("the response was stored")
 	}
 }

@@ -19,11 +19,15 @@ type sideColumnLayout struct{ minMainWidth, sideWidth float32 }
 
 func (l sideColumnLayout) arrange(objects []fyne.CanvasObject, width float32, place func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
 	sideWidth := theme.Scaled(l.sideWidth)
-	mainWidth, sideY := width-sideWidth-theme.Scaled(20), float32(0)
+	mainWidth := width - sideWidth - theme.Scaled(20)
+	sideY := float32(0)
 	if mainWidth < theme.Scaled(l.minMainWidth) {
-		mainWidth, sideWidth, sideY = width, width, widget.HeightFor(objects[0], width)+theme.Scaled(theme.Gap)
+		sideY = widget.HeightFor(objects[0], width) + theme.Scaled(theme.Gap)
+		mainWidth = width
+		sideWidth = width
 	}
-	mainHeight, sideHeight := widget.HeightFor(objects[0], mainWidth), widget.HeightFor(objects[1], sideWidth)
+	mainHeight := widget.HeightFor(objects[0], mainWidth)
+	sideHeight := widget.HeightFor(objects[1], sideWidth)
 	place(objects[0], 0, 0, mainWidth, mainHeight)
 	place(objects[1], width-sideWidth, sideY, sideWidth, sideHeight)
 	return max(mainHeight, sideY+sideHeight)

@@ -22,14 +22,16 @@ type panelLayout struct{ FillLayout }
 func (panelLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	covered := objects[0].(*Covered)
 	x, width := panelSpan(size.Width)
-	if covered.Hidden = width == size.Width; !covered.Hidden {
+	covered.Hidden = width == size.Width
+	if !covered.Hidden {
 		covered.Resize(size)
 	}
 	render.Place(objects[1], x, 0, width, size.Height)
 }
 
 func panelSpan(available float32) (x, width float32) {
-	switch width = theme.Scaled(panelWidth); {
+	width = theme.Scaled(panelWidth)
+	switch {
 	case available < theme.Scaled(minWidthForPanel):
 		return 0, available
 	case theme.LeftHanded():
@@ -68,13 +70,15 @@ func (*Covered) Inert() {}
 
 // CreateRenderer implements fyne.Widget.
 func (c *Covered) CreateRenderer() fyne.WidgetRenderer {
-	before, after := &focusSkipper{move: fyne.Canvas.FocusNext}, &focusSkipper{move: fyne.Canvas.FocusPrevious}
+	before := &focusSkipper{move: fyne.Canvas.FocusNext}
+	after := &focusSkipper{move: fyne.Canvas.FocusPrevious}
 	before.other, after.other = after, before
 	before.ExtendBaseWidget(before)
 	after.ExtendBaseWidget(after)
 	blocker := &pointerBlocker{covered: c}
 	blocker.ExtendBaseWidget(blocker)
-	dimming, background := canvas.NewRectangle(nil), canvas.NewRectangle(nil)
+	dimming := canvas.NewRectangle(nil)
+	background := canvas.NewRectangle(nil)
 	layout := func(size fyne.Size) {
 		if size.IsZero() { // the page must keep its scroll position and zoom
 			return
@@ -85,7 +89,8 @@ func (c *Covered) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(background, x, 0, width, size.Height)
 	}
 	refresh := func() {
-		dimming.FillColor, background.FillColor = theme.Color(theme.DialogBackdrop), theme.Color(fynetheme.ColorNameBackground)
+		dimming.FillColor = theme.Color(theme.DialogBackdrop)
+		background.FillColor = theme.Color(fynetheme.ColorNameBackground)
 	}
 	return render.NewRenderer(c, layout, func() fyne.Size { return fyne.Size{} }, refresh, before, c.page, after, dimming, background, blocker)
 }

@@ -27,14 +27,17 @@ func TestSidePanelKeepsInputFromThePageBelow(t *testing.T) {
 	}
 	c := w.Canvas()
 	for i, move := range []func(){c.FocusNext, c.FocusNext, c.FocusPrevious} {
-		if move(); c.Focused() != inPanel {
+		move()
+		if c.Focused() != inPanel {
 			t.Errorf("move %d focuses %T outside the panel", i, c.Focused())
 		}
 	}
-	if test.TapCanvas(c, fyne.NewPos(1100, 700)); s.Depth() != 1 {
+	test.TapCanvas(c, fyne.NewPos(1100, 700))
+	if s.Depth() != 1 {
 		t.Error("a tap on the panel closes it")
 	}
-	if test.TapCanvas(c, fyne.NewPos(100, 700)); s.Depth() != 0 {
+	test.TapCanvas(c, fyne.NewPos(100, 700))
+	if s.Depth() != 0 {
 		t.Error("a tap beside the panel does not close it")
 	}
 	inPanel.OnTapped = func() { s.Back() }

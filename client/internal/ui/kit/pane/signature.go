@@ -21,7 +21,9 @@ func SignatureSummary(signatures []protocol.Signature) string {
 	if len(signatures) == 0 {
 		return ""
 	}
-	last, named, known := signatures[len(signatures)-1], []string{}, true
+	last := signatures[len(signatures)-1]
+	named := []string{}
+	known := true
 	for _, s := range signatures {
 		if s.Name != "" && !slices.Contains(named, s.Name) {
 			named = append(named, s.Name)
@@ -53,9 +55,11 @@ func signingTime(s protocol.Signature) time.Time {
 // timeLines says when a signature was made, and who states that.
 func timeLines(s protocol.Signature) (lines []string) {
 	const maxClockError = 5 * time.Minute
-	t, at := s.Timestamp, formatSigningTime(s.Timestamp.At)
+	t := s.Timestamp
+	at := formatSigningTime(s.Timestamp.At)
 	if t.State == protocol.TimestampTrusted && !t.Later {
-		if lines = []string{i18n.T("signed.at_certified", at, t.Authority)}; !s.At.IsZero() && s.At.Sub(t.At).Abs() > maxClockError {
+		lines = []string{i18n.T("signed.at_certified", at, t.Authority)}
+		if !s.At.IsZero() && s.At.Sub(t.At).Abs() > maxClockError {
 			lines = append(lines, i18n.T("signed.clock_differs", formatSigningTime(s.At)))
 		}
 		return lines
@@ -85,7 +89,9 @@ func formatSigningTime(signedAt time.Time) string {
 // verificationResultTranslationKey returns the translation key for the combined result of verifying all signatures. In
 // a signed PDF, the last signature also protects all earlier content and signatures.
 func verificationResultTranslationKey(signatures []protocol.Signature) string {
-	has, revoked, hidesWords := map[string]bool{}, false, false
+	has := map[string]bool{}
+	revoked := false
+	hidesWords := false
 	for _, s := range signatures {
 		has[signatureStateOrUnchecked(s)] = true
 		hidesWords = hidesWords || s.HiddenOnPage > 0

@@ -33,7 +33,8 @@ type splitLayout struct {
 }
 
 func (l splitLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	rest, x := size.Width-float32(len(l.parts)-1), float32(0)
+	rest := size.Width - float32(len(l.parts)-1)
+	x := float32(0)
 	for _, p := range l.parts {
 		rest -= theme.Scaled(p.Width)
 	}

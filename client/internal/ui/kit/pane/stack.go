@@ -101,7 +101,8 @@ func (s *Stack) SetBase(draw func() fyne.CanvasObject) {
 	previous := s.Base()
 	focus, hadFocus := saveFocus(previous)
 	content := draw()
-	if s.pages[s.baseIndex()].Object = content; s.Depth() > 0 {
+	s.pages[s.baseIndex()].Object = content
+	if s.Depth() > 0 {
 		if s.covered != nil && s.covered.page.Objects[0] == previous {
 			s.covered.setPage(content)
 		}
@@ -156,7 +157,8 @@ func (s *Stack) pushWithModel(p Page, model func() (any, bool), build func() fyn
 		return there
 	}
 	if refresh() {
-		p.Object, p.Refresh = part.Object(), refresh
+		p.Object = part.Object()
+		p.Refresh = refresh
 		s.Push(p)
 	}
 }
@@ -222,11 +224,14 @@ func (s *Stack) arrange() {
 	if s.covered != nil {
 		s.covered.page.Objects = nil // Fyne keeps its renderer for a while
 	}
-	s.covered, s.container.Layout, s.container.Objects = nil, FillLayout{}, []fyne.CanvasObject{s.top().Object}
+	s.covered = nil
+	s.container.Layout = FillLayout{}
+	s.container.Objects = []fyne.CanvasObject{s.top().Object}
 	if s.top().IsPanel {
 		s.covered = newCovered(s.OnTappedOutside)
 		s.covered.setPage(s.pages[full].Object)
-		s.container.Layout, s.container.Objects = panelLayout{}, []fyne.CanvasObject{s.covered, s.top().Object}
+		s.container.Layout = panelLayout{}
+		s.container.Objects = []fyne.CanvasObject{s.covered, s.top().Object}
 	}
 }
 

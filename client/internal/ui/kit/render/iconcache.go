@@ -34,7 +34,8 @@ func cachedIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 	img, ok := iconCache.images[key]
 	if !ok {
 		img = theme.DrawIcon(name, c, width, height)
-		if iconCache.bytes += len(img.Pix); iconCache.bytes > maxIconCacheBytes {
+		iconCache.bytes += len(img.Pix)
+		if iconCache.bytes > maxIconCacheBytes {
 			clear(iconCache.images)
 			iconCache.bytes = len(img.Pix)
 		}

@@ -87,18 +87,22 @@ func NewIconRaster() IconRaster {
 
 // Set changes the icon and colour; an empty name hides it.
 func (g IconRaster) Set(name icons.Name, c fyne.ThemeColorName) {
-	g.style.name, g.style.color = name, c
+	g.style.name = name
+	g.style.color = c
 	g.Hidden = name == ""
 }
 
 // StyleRect sets a rectangle's theme colours and corner radius. An empty colour name means transparent.
 func StyleRect(r *canvas.Rectangle, fill, border fyne.ThemeColorName, strokeWidth, radius float32) {
-	r.FillColor, r.StrokeColor, r.StrokeWidth = color.Transparent, color.Transparent, 0
+	r.FillColor = color.Transparent
+	r.StrokeColor = color.Transparent
+	r.StrokeWidth = 0
 	if fill != "" {
 		r.FillColor = theme.Color(fill)
 	}
 	if border != "" {
-		r.StrokeColor, r.StrokeWidth = theme.Color(border), strokeWidth
+		r.StrokeColor = theme.Color(border)
+		r.StrokeWidth = strokeWidth
 	}
 	r.CornerRadius = theme.Scaled(radius)
 }

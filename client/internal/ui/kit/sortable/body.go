@@ -17,7 +17,8 @@ type Body interface {
 // SetBody makes the list show only its drag handles, beside body. rowTops returns the top of each of the list's rows in
 // a body of that width, followed by the bottom of the last. Call it before SetRows.
 func (l *List) SetBody(body Body, rowTops func(width float32) []float32) {
-	l.body, l.bodyRowTops = body, rowTops
+	l.body = body
+	l.bodyRowTops = rowTops
 }
 
 func (l *List) bodyX() float32 {
@@ -41,6 +42,8 @@ func (l *List) layoutHandle(i int, r Row) {
 		w = l.newRowWidgets(r)
 		l.widgetsByRowID[r.ID] = w
 	}
-	w.row, w.card.Hidden, w.handle.Hidden = r, true, !l.reorderable
+	w.row = r
+	w.card.Hidden = true
+	w.handle.Hidden = !l.reorderable
 	render.Place(w.handle, 0, l.rowOffsets[i], theme.Scaled(dragHandleWidth), min(l.rowOffsets[i+1]-l.rowOffsets[i], theme.ScaledControl(51)))
 }

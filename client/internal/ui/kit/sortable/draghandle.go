@@ -89,7 +89,9 @@ func (g *DragHandle) TypedShortcut(s fyne.Shortcut) {
 
 // CreateRenderer implements fyne.Widget.
 func (g *DragHandle) CreateRenderer() fyne.WidgetRenderer {
-	background, ring, icon := render.NewRect(), render.NewRect(), render.NewIconRaster()
+	background := render.NewRect()
+	ring := render.NewRect()
+	icon := render.NewIconRaster()
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		widget.PlaceFocusRing(ring, size)

@@ -107,7 +107,10 @@ func (l *List) Scroll() *widget.Scroll {
 
 // SetRows replaces the rows. A row that is in both the old and the new list keeps its focus and any press in progress.
 func (l *List) SetRows(rows []Row, reorderable, keepParent bool) {
-	l.rows, l.reorderable, l.ForbidParentChange, l.rowOffsets = rows, reorderable, keepParent, nil
+	l.rows = rows
+	l.reorderable = reorderable
+	l.ForbidParentChange = keepParent
+	l.rowOffsets = nil
 	if l.drag != nil && !l.hasRow(l.drag.rowID) {
 		l.cancelDrag()
 	}
@@ -157,7 +160,8 @@ func (l *List) measure(width float32) {
 	l.heightsByRowID = make(map[string]cachedRowHeight, len(l.rows))
 	for _, r := range l.rows {
 		l.rowOffsets = append(l.rowOffsets, y)
-		h, wide := old[r.ID], max(width-l.cardX(r), 1)
+		h := old[r.ID]
+		wide := max(width-l.cardX(r), 1)
 		if h.width != wide || h.scale != l.scale || !sameLayout(h.row, r) {
 			h = cachedRowHeight{r, wide, l.scale, r.Card.HeightFor(wide)}
 		}
@@ -245,7 +249,8 @@ func (l *List) newRowWidgets(r Row) *rowWidgets {
 		w.card.OnTapped = func() { l.OnTap(r.ID) }
 	}
 	keys := func(s fyne.Shortcut) bool { return l.HandleShortcut(r.ID, s) }
-	w.card.OnShortcut, w.handle.OnShortcut = keys, keys
+	w.card.OnShortcut = keys
+	w.handle.OnShortcut = keys
 	w.card.OnFocus(func() { l.scrollIntoView(w.card) })
 	w.handle.OnFocus(func() { l.scrollIntoView(w.handle) })
 	w.handle.OnDrag = func(at fyne.Position) { l.dragTo(r.ID, at) }
@@ -349,7 +354,8 @@ func (l *List) drawDropIndicator(otherRows []TreeRow) {
 	}
 	x := theme.Scaled(dragHandleWidth) + theme.Scaled(levelIndent)*float32(to.level)
 	thick := theme.Scaled(4)
-	l.dropIndicator.FillColor, l.dropIndicator.CornerRadius = color.Transparent, thick/2
+	l.dropIndicator.FillColor = color.Transparent
+	l.dropIndicator.CornerRadius = thick / 2
 	if l.drag.hasTarget {
 		l.dropIndicator.FillColor = theme.Color(theme.AccentColor)
 	}
@@ -383,7 +389,8 @@ func (l *List) autoScroll(d *dragState) {
 			if l.drag != d {
 				return
 			}
-			s, step := l.Scroll(), l.autoScrollStep()
+			s := l.Scroll()
+			step := l.autoScrollStep()
 			if s == nil || step == 0 {
 				d.autoScrolling = false
 				return

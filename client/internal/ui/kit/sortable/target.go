@@ -138,9 +138,11 @@ func TargetOneStepAway(rows []TreeRow, id string, dir Direction, keepParent bool
 	if len(block) == 0 {
 		return target, false
 	}
-	level, parent := block[0].NestingLevel, parentIDOf(rows, id)
+	level := block[0].NestingLevel
+	parent := parentIDOf(rows, id)
 	var siblings []string
-	at, above := -1, ""
+	at := -1
+	above := ""
 	for _, r := range rows {
 		if r.NestingLevel == 0 {
 			above = r.ID

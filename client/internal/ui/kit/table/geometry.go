@@ -92,9 +92,11 @@ func minRowHeight() float32 {
 
 // textBounds returns the left edge and the width of the text in a cell of the given width.
 func (c Cell) textBounds(width float32) (x, w float32) {
-	x, right := theme.Scaled(cellPadding+float32(c.Indent*indentWidth)), theme.Scaled(cellPadding)
+	x = theme.Scaled(cellPadding + float32(c.Indent*indentWidth))
+	right := theme.Scaled(cellPadding)
 	if c.IsChip {
-		x, right = x+theme.Scaled(chipPadding), right+theme.Scaled(chipPadding)
+		x = x + theme.Scaled(chipPadding)
+		right = right + theme.Scaled(chipPadding)
 	}
 	if c.Icon != "" || c.Checkbox {
 		x += theme.Scaled(symbolSize + symbolGap)
@@ -116,7 +118,8 @@ func (t *Table) geometryFor(width float32) *geometry {
 	}
 	spare, stretch := width-g.checkWidth, float32(0)
 	for _, c := range t.columns {
-		spare, stretch = spare-theme.Scaled(c.Width), stretch+c.Stretch
+		spare = spare - theme.Scaled(c.Width)
+		stretch = stretch + c.Stretch
 	}
 	g.stacked = spare < 0
 	for _, c := range t.columns {
@@ -145,7 +148,8 @@ func (t *Table) measureRows(g *geometry) {
 		if !ok {
 			_, height = g.placeCells(t.rowCells(g, i))
 		}
-		t.rowHeights.byRow[key], g.rowTops = height, append(g.rowTops, g.rowTops[i]+height)
+		t.rowHeights.byRow[key] = height
+		g.rowTops = append(g.rowTops, g.rowTops[i]+height)
 	}
 }
 
@@ -180,7 +184,8 @@ func (t *Table) rowCells(g *geometry, row int) []placedCell {
 				continue
 			}
 			if c.Text == "" { // without a header, an empty control needs a label
-				c.Text, c.Color = column.Title, theme.SecondaryTextColor
+				c.Text = column.Title
+				c.Color = theme.SecondaryTextColor
 			} else if column.IsFigure {
 				c.Text = column.Title + ": " + c.Text
 			}
@@ -216,7 +221,9 @@ func (g *geometry) stackCells(cells []placedCell) (height float32) {
 	y := theme.Scaled(stackedPadding)
 	for i := range cells {
 		c := &cells[i]
-		c.x, c.y, c.width = g.checkWidth, y, g.width-g.checkWidth
+		c.x = g.checkWidth
+		c.y = y
+		c.width = g.width - g.checkWidth
 		c.height = g.textHeight(c) + theme.Scaled(2)
 		if c.hasAction() || len(cells) == 1 {
 			c.height = max(c.height, minRowHeight())
@@ -303,15 +310,19 @@ func (t *Table) layout(size fyne.Size) {
 		return
 	}
 	g := t.geometryFor(size.Width)
-	first, end, headerTop := 0, len(t.rows), float32(0)
+	first := 0
+	end := len(t.rows)
+	headerTop := float32(0)
 	if t.scroll != nil {
 		top, height, known := t.viewport()
-		first, end = g.rowAt(top-overscan), min(g.rowAt(top+height+overscan)+1, len(t.rows))
+		first = g.rowAt(top - overscan)
+		end = min(g.rowAt(top+height+overscan)+1, len(t.rows))
 		if known && !g.stacked {
 			headerTop = max(min(top, g.rowTops[len(t.rows)]-g.headerHeight), 0)
 		}
 	}
-	views, children := make(map[string]*rowView, end-first), make([]fyne.CanvasObject, 0, end-first+5)
+	views := make(map[string]*rowView, end-first)
+	children := make([]fyne.CanvasObject, 0, end-first+5)
 	for i := first; i < end; i++ {
 		id := t.rows[i].ID
 		v := t.views[id] // reused, so that a press in progress survives a change of the data
@@ -320,9 +331,11 @@ func (t *Table) layout(size fyne.Size) {
 		}
 		v.update(g, i)
 		render.Place(v, 0, g.rowTops[i], size.Width, g.rowTops[i+1]-g.rowTops[i])
-		views[id], children = v, append(children, v)
+		views[id] = v
+		children = append(children, v)
 	}
-	t.views, children = views, append(children, t.menuAnchor)
+	t.views = views
+	children = append(children, t.menuAnchor)
 	if headerTop > 0 { // hides the rows that have scrolled under the header
 		cover := render.NewRect()
 		render.StyleRect(cover, theme.CardBackground, "", 0, 0)
@@ -354,7 +367,8 @@ func (t *Table) scrollToCursor() {
 		return
 	}
 	g := t.geometryFor(t.Size().Width)
-	above, below := top+g.headerHeight-g.rowTops[t.cursorRow], g.rowTops[t.cursorRow+1]-top-height
+	above := top + g.headerHeight - g.rowTops[t.cursorRow]
+	below := g.rowTops[t.cursorRow+1] - top - height
 	switch {
 	case above > 0:
 		t.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, above)})

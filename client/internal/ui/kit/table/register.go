@@ -62,11 +62,13 @@ func (r *Register) Object() fyne.CanvasObject { return r.content }
 // Set replaces the columns and all rows. The search, the filters, the order, the selection and the scroll position stay.
 func (r *Register) Set(columns []Column, rows []Row) {
 	if r.search == nil || r.language != i18n.CurrentLanguage() { // filters are texts of one language
-		r.search, r.language = input.NewSearchField("table.search"), i18n.CurrentLanguage()
+		r.search = input.NewSearchField("table.search")
+		r.language = i18n.CurrentLanguage()
 		r.search.OnChanged = func(string) { r.narrow() }
 		clear(r.filters)
 	}
-	r.rows, r.folded = rows, nil
+	r.rows = rows
+	r.folded = nil
 	r.Table.SetColumns(columns...)
 	r.update()
 }
@@ -79,7 +81,8 @@ func (r *Register) SetActions(buttons ...fyne.CanvasObject) {
 
 // SetFilter shows only the rows whose cell in a column has this text, or all rows for "".
 func (r *Register) SetFilter(column int, text string) {
-	if r.filters[column] = text; text == "" {
+	r.filters[column] = text
+	if text == "" {
 		delete(r.filters, column)
 	}
 	r.narrow()
@@ -102,7 +105,8 @@ func (r *Register) Chosen() []Row {
 func (r *Register) narrow() {
 	selected := len(r.Table.selected)
 	r.scroll.ScrollToTop()
-	if r.update(); len(r.Table.selected) != selected {
+	r.update()
+	if len(r.Table.selected) != selected {
 		render.CallIfSet(r.Table.OnSelectionChanged)
 	}
 }
@@ -116,8 +120,10 @@ func (r *Register) update() {
 	}
 	options := r.filterOptions()
 	r.controls.RebuildIfChanged([]any{options, maps.Clone(r.filters)}, func() fyne.CanvasObject { return r.buildControls(options) })
-	r.below.Objects, r.Table.Hidden = nil, len(r.rows) == 0 && r.Empty != nil
-	if r.toolbar.Show(); r.Table.Hidden {
+	r.below.Objects = nil
+	r.Table.Hidden = len(r.rows) == 0 && r.Empty != nil
+	r.toolbar.Show()
+	if r.Table.Hidden {
 		r.toolbar.Hide()
 		r.below.Add(r.Empty())
 	} else if len(shown) == 0 && len(r.rows) > 0 {
@@ -167,7 +173,8 @@ func (r *Register) filterOptions() [][]string {
 				keys[row.Cells[i].Text] = row.Cells[i].sortKey()
 			}
 		}
-		if delete(keys, ""); len(keys) > 1 || r.filters[i] != "" {
+		delete(keys, "")
+		if len(keys) > 1 || r.filters[i] != "" {
 			options[i] = slices.SortedStableFunc(maps.Keys(keys), func(a, b string) int { return cmp.Or(cmp.Compare(keys[a], keys[b]), cmp.Compare(a, b)) })
 		}
 	}

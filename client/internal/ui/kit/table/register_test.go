@@ -36,7 +36,8 @@ func showRegister(t *testing.T, n int) (r *Register, c fyne.Canvas, tooltips *fy
 		}
 		rows = append(rows, Row{ID: fmt.Sprint(i), Cells: []Cell{{Text: fmt.Sprint(i, "/TB")}, {Text: longSubject}, state}})
 	}
-	r, tooltips = NewRegister(), widget.NewTooltipLayer().(*fyne.Container)
+	r = NewRegister()
+	tooltips = widget.NewTooltipLayer().(*fyne.Container)
 	r.Table.OnSelectionChanged = func() {}
 	r.Set(registerColumns, rows)
 	window.SetPadded(false)
@@ -92,7 +93,8 @@ func TestSearchAndFilterNarrowTheRowsAndTheSelection(t *testing.T) {
 	if got := idsOf(r.Chosen()); !slices.Equal(got, []string{"24"}) {
 		t.Errorf("found %v", got)
 	}
-	if r.showAll(); len(r.Table.Rows()) != 30 {
+	r.showAll()
+	if len(r.Table.Rows()) != 30 {
 		t.Errorf("%d rows without a search", len(r.Table.Rows()))
 	}
 }
@@ -120,13 +122,15 @@ func TestOnlyClampedTextHasATooltip(t *testing.T) {
 		for x, want := range map[float32]int{80: 0, 400: 1} {
 			r.Table.views["1"].MouseMoved(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: fyne.NewPos(x, 10)}})
 			time.Sleep(2 * widget.TooltipDelay)
-			if synctest.Wait(); len(queued) > 0 {
+			synctest.Wait()
+			if len(queued) > 0 {
 				(<-queued)()
 			}
 			if len(tooltips.Objects) != want {
 				t.Errorf("%d tooltips at x = %v", len(tooltips.Objects), x)
 			}
-			if r.Table.views["1"].MouseOut(); len(tooltips.Objects) != 0 {
+			r.Table.views["1"].MouseOut()
+			if len(tooltips.Objects) != 0 {
 				t.Error("the tooltip stays after the mouse has left")
 			}
 		}

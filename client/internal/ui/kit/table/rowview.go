@@ -47,7 +47,8 @@ func (v *rowView) update(g *geometry, row int) {
 	if row == headerRow {
 		state.selected = t.allSelected()
 	} else if t.hasFocus && t.cursorRow == row {
-		state.hasCursor, state.cursorColumn = true, t.cursorColumn
+		state.hasCursor = true
+		state.cursorColumn = t.cursorColumn
 	}
 	if v.geometry == g && v.state == state {
 		return
@@ -56,7 +57,8 @@ func (v *rowView) update(g *geometry, row int) {
 	if row != headerRow {
 		cells = t.rowCells(g, row)
 	}
-	v.geometry, v.state = g, state
+	v.geometry = g
+	v.state = state
 	v.cells, _ = g.placeCells(cells)
 	v.Refresh()
 }
@@ -81,7 +83,9 @@ func (v *rowView) cellAt(p fyne.Position) int {
 func (v *rowView) Tapped(e *fyne.PointEvent) {
 	render.NoteInput()
 	widget.HideTooltip()
-	t, modifier, column := v.table, v.modifier, 0
+	t := v.table
+	modifier := v.modifier
+	column := 0
 	v.modifier = 0
 	if i := v.cellAt(e.Position); i >= 0 {
 		column = v.cells[i].column
@@ -128,7 +132,8 @@ func (v *rowView) MouseMoved(e *desktop.MouseEvent) {
 	if i == v.hovered {
 		return
 	}
-	if v.setHovered(i); i < 0 {
+	v.setHovered(i)
+	if i < 0 {
 		return
 	}
 	c := v.cells[i]
@@ -246,8 +251,10 @@ func (p *painter) checkbox(checked bool, x, y float32) {
 
 // cell draws a cell. The arrow of a drop-down is drawn only if showsArrow, or if the cell is empty.
 func (p *painter) cell(c placedCell, showsArrow bool) {
-	pad, side := theme.Scaled(cellPadding), theme.Scaled(symbolSize)
-	symbolY, color := c.y+(c.height-side)/2, c.Color
+	pad := theme.Scaled(cellPadding)
+	side := theme.Scaled(symbolSize)
+	symbolY := c.y + (c.height-side)/2
+	color := c.Color
 	if color == "" {
 		color = theme.Foreground
 	}
@@ -277,8 +284,10 @@ func (p *painter) cell(c placedCell, showsArrow bool) {
 // chip draws the background of a chip around a text that starts at x, and returns the colour for the text.
 func (p *painter) chip(c placedCell, x, width float32) fyne.ThemeColorName {
 	fill, ink := c.Chip.Colors()
-	words, pad := widget.NewText(c.Text, c.style()), theme.Scaled(chipPadding)
-	height, r := words.HeightFor(width)+theme.Scaled(4), nextObject(p, render.NewRect)
+	words := widget.NewText(c.Text, c.style())
+	pad := theme.Scaled(chipPadding)
+	height := words.HeightFor(width) + theme.Scaled(4)
+	r := nextObject(p, render.NewRect)
 	render.StyleRect(r, fill, "", 0, 13)
 	render.Place(r, x-pad, c.y+(c.height-height)/2, min(words.NaturalWidth(), width)+2*pad, height)
 	return ink

@@ -26,7 +26,8 @@ func (c Cell) sortKey() string {
 	var padded strings.Builder
 	rest := c.Text
 	for at := strings.IndexAny(rest, digits); at >= 0; at = strings.IndexAny(rest, digits) {
-		before, after := rest[:at], strings.TrimLeft(rest[at:], digits)
+		before := rest[:at]
+		after := strings.TrimLeft(rest[at:], digits)
 		number := rest[at : len(rest)-len(after)]
 		for len(after) > 3 && (after[0] == '.' || after[0] == ',') && len(strings.TrimLeft(after[1:], digits)) == len(after)-4 {
 			number, after = number+after[1:4], after[4:]

@@ -148,7 +148,10 @@ func (t *Table) SetColumns(columns ...Column) {
 	if slices.Equal(t.columns, columns) {
 		return
 	}
-	t.columns, t.geometry, t.rowHeights, t.editor = columns, nil, rowHeights{}, nil
+	t.columns = columns
+	t.geometry = nil
+	t.rowHeights = rowHeights{}
+	t.editor = nil
 	t.cursorColumn = min(t.cursorColumn, len(columns)-1)
 	t.Refresh()
 }
@@ -157,7 +160,8 @@ func (t *Table) SetColumns(columns ...Column) {
 func (t *Table) SetRows(rows []Row) {
 	cursorID := t.cursorID()
 	t.givenRows, rows = rows, t.order.apply(rows)
-	t.rows, t.geometry = rows, nil
+	t.rows = rows
+	t.geometry = nil
 	t.indexByID = make(map[string]int, len(rows))
 	for i, r := range rows {
 		t.indexByID[r.ID] = i

@@ -35,7 +35,9 @@ func newFixture(t *testing.T, o theme.Options, size fyne.Size, rows int) *fixtur
 	f.OnSelectionChanged = func() {}
 	for i := range rows {
 		id := fmt.Sprint(i)
-		f.ids, f.positions[id], f.roles[id] = append(f.ids, id), "Chuyên viên", "Thành viên"
+		f.ids = append(f.ids, id)
+		f.positions[id] = "Chuyên viên"
+		f.roles[id] = "Thành viên"
 	}
 	f.positions["1"] = "Phó Chủ tịch Thường trực Ủy ban nhân dân, kiêm Giám đốc Trung tâm Phục vụ hành chính công của xã"
 	f.fill()
@@ -202,9 +204,11 @@ func TestDoubleClickThatOpensATableDoesNotPressIt(t *testing.T) {
 
 func TestOnlyNewRowsAreMeasured(t *testing.T) {
 	f := newFixture(t, theme.Options{}, fyne.NewSize(700, 500), 500)
-	rows, height := slices.Clone(f.Rows()), f.MinSize().Height
+	rows := slices.Clone(f.Rows())
+	height := f.MinSize().Height
 	rows[300].Cells = slices.Clone(rows[1].Cells)
-	if f.SetRows(rows); f.MinSize().Height <= height {
+	f.SetRows(rows)
+	if f.MinSize().Height <= height {
 		t.Error("a row with a longer text has kept its height")
 	}
 	if n := testing.AllocsPerRun(3, func() { f.geometry = nil; f.HeightFor(f.Size().Width) }); n > 100 {

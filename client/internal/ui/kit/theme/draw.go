@@ -17,7 +17,8 @@ func DrawIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 	if scale <= 0 {
 		return img
 	}
-	left, top := (float64(width)-icons.GridSize*scale)/2, (float64(height)-icons.GridSize*scale)/2
+	left := (float64(width) - icons.GridSize*scale) / 2
+	top := (float64(height) - icons.GridSize*scale) / 2
 	distances := make([]float64, width*height) // squared
 	for i := range distances {
 		distances[i] = math.Inf(1)
@@ -34,8 +35,10 @@ func DrawIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 	for i, d := range distances {
 		if d < (reach+0.5)*(reach+0.5) {
 			a := clampToUnit(reach-math.Sqrt(d)+0.5) * float64(n.A)
-			img.Pix[4*i], img.Pix[4*i+1] = multiplyByAlpha(n.R, a), multiplyByAlpha(n.G, a)
-			img.Pix[4*i+2], img.Pix[4*i+3] = multiplyByAlpha(n.B, a), uint8(a+0.5)
+			img.Pix[4*i] = multiplyByAlpha(n.R, a)
+			img.Pix[4*i+1] = multiplyByAlpha(n.G, a)
+			img.Pix[4*i+2] = multiplyByAlpha(n.B, a)
+			img.Pix[4*i+3] = uint8(a + 0.5)
 		}
 	}
 	return img
@@ -57,8 +60,10 @@ func clampToUnit(v float64) float64 {
 // updatePixelDistancesToSegment computes the squared distance from each pixel to the line segment (x1, y1)-(x2, y2). It
 // stores the result in distances if the result is smaller than the pixel's current entry.
 func updatePixelDistancesToSegment(distances []float64, width, height int, maxDistance, x1, y1, x2, y2 float64) {
-	fromX, toX := max(int(min(x1, x2)-maxDistance), 0), min(int(max(x1, x2)+maxDistance)+1, width)
-	fromY, toY := max(int(min(y1, y2)-maxDistance), 0), min(int(max(y1, y2)+maxDistance)+1, height)
+	fromX := max(int(min(x1, x2)-maxDistance), 0)
+	toX := min(int(max(x1, x2)+maxDistance)+1, width)
+	fromY := max(int(min(y1, y2)-maxDistance), 0)
+	toY := min(int(max(y1, y2)+maxDistance)+1, height)
 	dx, dy := x2-x1, y2-y1
 	length := dx*dx + dy*dy
 	for y := fromY; y < toY; y++ {
@@ -69,7 +74,9 @@ func updatePixelDistancesToSegment(distances []float64, width, height int, maxDi
 				t = clampToUnit((px*dx + py*dy) / length)
 			}
 			px, py = px-t*dx, py-t*dy
-			if i, d := y*width+x, px*px+py*py; d < distances[i] {
+			i := y*width + x
+			d := px*px + py*py
+			if d < distances[i] {
 				distances[i] = d
 			}
 		}

@@ -78,7 +78,8 @@ type bannerMetrics struct {
 }
 
 func (b *Banner) measure(width float32) bannerMetrics {
-	pad, gap := theme.Scaled(16), theme.Scaled(theme.Gap)
+	pad := theme.Scaled(16)
+	gap := theme.Scaled(theme.Gap)
 	p := bannerMetrics{textX: pad + theme.Scaled(theme.IconSize) + gap}
 	p.textWidth = width - p.textX - pad
 	if b.action != nil {
@@ -103,14 +104,16 @@ func (b *Banner) HeightFor(width float32) float32 { return b.measure(width).heig
 
 // CreateRenderer implements fyne.Widget.
 func (b *Banner) CreateRenderer() fyne.WidgetRenderer {
-	background, icon := render.NewRect(), render.NewIconRaster()
+	background := render.NewRect()
+	icon := render.NewIconRaster()
 	objects := []fyne.CanvasObject{background, icon.Raster, b.text}
 	if b.action != nil {
 		objects = append(objects, b.action)
 	}
 	layout := func(size fyne.Size) {
 		p := b.measure(size.Width)
-		pad, side := theme.Scaled(16), theme.Scaled(theme.IconSize)
+		pad := theme.Scaled(16)
+		side := theme.Scaled(theme.IconSize)
 		render.Place(background, 0, 0, size.Width, size.Height)
 		top := (size.Height - p.textHeight) / 2
 		if p.actionIsBelowText {
@@ -167,7 +170,8 @@ func NewRoundIcon(icon icons.Name, foreground, fill fyne.ThemeColorName) fyne.Ca
 }
 
 func (p *roundIcon) CreateRenderer() fyne.WidgetRenderer {
-	background, icon := render.NewRect(), render.NewIconRaster()
+	background := render.NewRect()
+	icon := render.NewIconRaster()
 	layout := func(size fyne.Size) {
 		side, inner := theme.Scaled(80), theme.Scaled(42)
 		render.Place(background, (size.Width-side)/2, 0, side, side)

@@ -92,11 +92,15 @@ func (i BarItem) width() float32 {
 
 // fit returns the items, each starting with the form to show, and the width that is left for the middle.
 func (h *HeaderBar) fit(width float32) (items []BarItem, rest float32) {
-	items, rest = slices.Clone(h.items), width-theme.Scaled(gap)
+	items = slices.Clone(h.items)
+	rest = width - theme.Scaled(gap)
 	for _, item := range items {
 		rest -= item.width()
 	}
-	replace := func(i int, with BarItem) { rest, items[i] = rest+items[i].width()-with.width(), with }
+	replace := func(i int, with BarItem) {
+		rest = rest + items[i].width() - with.width()
+		items[i] = with
+	}
 	wanted := float32(0)
 	if h.middle != nil {
 		wanted = h.middle.UsefulWidth(width)
@@ -124,10 +128,12 @@ func (h *HeaderBar) Parts() []fyne.CanvasObject { return h.parts }
 
 // CreateRenderer implements fyne.Widget.
 func (h *HeaderBar) CreateRenderer() fyne.WidgetRenderer {
-	background, line := render.NewRect(), canvas.NewLine(nil)
+	background := render.NewRect()
+	line := canvas.NewLine(nil)
 	d := &render.Renderer{Size: h.Size}
 	d.OnLayout = func(size fyne.Size) {
-		line.Position1, line.Position2 = fyne.NewPos(0, size.Height-0.5), fyne.NewPos(size.Width, size.Height-0.5)
+		line.Position1 = fyne.NewPos(0, size.Height-0.5)
+		line.Position2 = fyne.NewPos(size.Width, size.Height-0.5)
 		background.Resize(size)
 		d.Children = []fyne.CanvasObject{background, line}
 		items, rest := h.fit(size.Width)
@@ -137,7 +143,8 @@ func (h *HeaderBar) CreateRenderer() fyne.WidgetRenderer {
 				w := barItemWidth(o)
 				high := min(HeightFor(o, w), size.Height)
 				render.Place(o, x, (size.Height-high)/2, w, high)
-				d.Children, x = append(d.Children, o), x+item.width()
+				d.Children = append(d.Children, o)
+				x = x + item.width()
 			}
 			if i != h.leadingCount {
 				continue
@@ -152,7 +159,8 @@ func (h *HeaderBar) CreateRenderer() fyne.WidgetRenderer {
 	}
 	d.OnRefresh = func() {
 		render.StyleRect(background, theme.CardBackground, "", 0, 0)
-		line.StrokeColor, line.StrokeWidth = theme.Color(theme.SeparatorColor), 1
+		line.StrokeColor = theme.Color(theme.SeparatorColor)
+		line.StrokeWidth = 1
 	}
 	d.OnMinSize = func() fyne.Size { return fyne.NewSize(MinWrapWidth, theme.Scaled(h.height)) }
 	return d.Init()

@@ -61,7 +61,8 @@ type topBarMetrics struct {
 }
 
 func (b *TopBar) measure(width float32) topBarMetrics {
-	pad, gap := theme.Scaled(16), theme.Scaled(theme.Gap)
+	pad := theme.Scaled(16)
+	gap := theme.Scaled(theme.Gap)
 	p := topBarMetrics{titleX: pad, rowHeight: theme.Scaled(64)}
 	if b.back != nil {
 		p.backWidth = min(b.back.NaturalWidth(), width-theme.Scaled(16))
@@ -81,7 +82,9 @@ func (b *TopBar) measure(width float32) topBarMetrics {
 	}
 	p.titleHeight = b.title.HeightFor(p.titleWidth)
 	p.rowHeight = max(p.rowHeight, p.titleHeight+theme.Scaled(16), p.trailingHeight+theme.Scaled(12))
-	p.titleY, p.trailingX, p.trailingY = (p.rowHeight-p.titleHeight)/2, width-pad-p.trailingWidth, (p.rowHeight-p.trailingHeight)/2
+	p.titleY = (p.rowHeight - p.titleHeight) / 2
+	p.trailingX = width - pad - p.trailingWidth
+	p.trailingY = (p.rowHeight - p.trailingHeight) / 2
 	p.height = p.rowHeight
 	return p
 }
@@ -96,17 +99,22 @@ func (b *TopBar) measureNarrow(p topBarMetrics, width float32) topBarMetrics {
 		p.height = theme.Scaled(8)
 	case p.titleX+p.trailingWidth+pad <= width:
 		p.rowHeight = max(p.rowHeight, p.trailingHeight+theme.Scaled(12))
-		p.trailingX, p.trailingY = width-pad-p.trailingWidth, (p.rowHeight-p.trailingHeight)/2
+		p.trailingX = width - pad - p.trailingWidth
+		p.trailingY = (p.rowHeight - p.trailingHeight) / 2
 		p.height = p.rowHeight
 	case p.trailingWidth > 0:
 		if b.back == nil {
-			p.rowHeight, p.height = theme.Scaled(8), theme.Scaled(8)
+			p.rowHeight = theme.Scaled(8)
+			p.height = theme.Scaled(8)
 		}
 		p.trailingX, p.trailingY = pad, p.rowHeight
 		p.height += p.trailingHeight + theme.Scaled(8)
 	}
-	p.titleX, p.titleY, p.titleWidth = pad, p.height, max(width-2*pad, 1)
-	if p.titleHeight = b.title.HeightFor(p.titleWidth); p.titleHeight > 0 {
+	p.titleX = pad
+	p.titleY = p.height
+	p.titleWidth = max(width-2*pad, 1)
+	p.titleHeight = b.title.HeightFor(p.titleWidth)
+	if p.titleHeight > 0 {
 		p.height += p.titleHeight + theme.Scaled(12)
 	}
 	return p
@@ -117,7 +125,8 @@ func (b *TopBar) HeightFor(width float32) float32 { return b.measure(width).heig
 
 // CreateRenderer implements fyne.Widget.
 func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
-	background, line := render.NewRect(), canvas.NewLine(nil)
+	background := render.NewRect()
+	line := canvas.NewLine(nil)
 	d := &render.Renderer{Size: b.Size}
 	d.OnLayout = func(size fyne.Size) {
 		p := b.measure(size.Width)
@@ -132,10 +141,12 @@ func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
 		flow.arrange(b.trailingObjects, p.trailingWidth+1, func(o fyne.CanvasObject, x, y, w, h float32) {
 			render.Place(o, p.trailingX+x, p.trailingY+y, w, h)
 		})
-		line.Position1, line.Position2 = fyne.NewPos(0, size.Height-0.5), fyne.NewPos(size.Width, size.Height-0.5)
+		line.Position1 = fyne.NewPos(0, size.Height-0.5)
+		line.Position2 = fyne.NewPos(size.Width, size.Height-0.5)
 	}
 	d.OnRefresh = func() {
-		line.StrokeColor, line.StrokeWidth = theme.Color(theme.SeparatorColor), 1
+		line.StrokeColor = theme.Color(theme.SeparatorColor)
+		line.StrokeWidth = 1
 		render.StyleRect(background, theme.CardBackground, "", 0, 0)
 		d.Children = []fyne.CanvasObject{background, line, b.title, b.titleButton}
 		if b.back != nil {

@@ -55,11 +55,14 @@ func (t *BarTitle) style(width float32) Style {
 
 // CreateRenderer implements fyne.Widget.
 func (t *BarTitle) CreateRenderer() fyne.WidgetRenderer {
-	ring, icon, text := render.NewRect(), render.NewIconRaster(), NewText(t.text, StyleBody)
+	ring := render.NewRect()
+	icon := render.NewIconRaster()
+	text := NewText(t.text, StyleBody)
 	t.parts = []fyne.CanvasObject{text}
 	layout := func(size fyne.Size) {
 		PlaceFocusRing(ring, size)
-		pad, side := theme.Scaled(titlePadding), theme.Scaled(20)
+		pad := theme.Scaled(titlePadding)
+		side := theme.Scaled(20)
 		x, w := pad, max(size.Width-2*pad, 1)
 		if t.icon != "" {
 			w = max(w-side, 1)

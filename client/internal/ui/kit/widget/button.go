@@ -154,7 +154,8 @@ func (b *Button) style() Style {
 
 // colors returns the background, border and text colours.
 func (b *Button) colors() (fill, border, foreground fyne.ThemeColorName) {
-	fill, foreground = theme.AccentBackground, theme.AccentColor
+	fill = theme.AccentBackground
+	foreground = theme.AccentColor
 	switch {
 	case b.disabled:
 		return theme.DisabledBackground, "", theme.SecondaryTextColor
@@ -165,7 +166,8 @@ func (b *Button) colors() (fill, border, foreground fyne.ThemeColorName) {
 	case b.kind == ButtonPlain:
 		return "", "", foreground
 	case b.kind == ButtonDestructive:
-		fill, foreground = theme.NegativeBackground, theme.NegativeColor
+		fill = theme.NegativeBackground
+		foreground = theme.NegativeColor
 	}
 	if b.hovered || theme.HighContrast() {
 		border = foreground
@@ -218,7 +220,9 @@ func (b *Button) HeightFor(width float32) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (b *Button) CreateRenderer() fyne.WidgetRenderer {
-	background, ring, icon := render.NewRect(), render.NewRect(), render.NewIconRaster()
+	background := render.NewRect()
+	ring := render.NewRect()
+	icon := render.NewIconRaster()
 	b.labelText = NewText(b.label, b.style())
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)

@@ -59,7 +59,8 @@ type cachedCardMetrics struct {
 // NewCard creates a card.
 func NewCard(data CardData, onTapped func()) *Card {
 	c := &Card{data: data, OnTapped: onTapped, background: render.NewRect()}
-	c.title, c.subtitle = NewText("", StyleBody), NewText("", StyleSecondary)
+	c.title = NewText("", StyleBody)
+	c.subtitle = NewText("", StyleSecondary)
 	c.OnPress = func() {
 		if c.OnTapped != nil {
 			c.OnTapped()
@@ -119,8 +120,13 @@ func (c *Card) setNeighbours(above, below fyne.CanvasObject) {
 		}
 		return 0
 	}
-	r, top, bottom := c.background, radius(areListRows(above, c)), radius(areListRows(c, below))
-	r.TopLeftCornerRadius, r.TopRightCornerRadius, r.BottomLeftCornerRadius, r.BottomRightCornerRadius = top, top, bottom, bottom
+	r := c.background
+	top := radius(areListRows(above, c))
+	bottom := radius(areListRows(c, below))
+	r.TopLeftCornerRadius = top
+	r.TopRightCornerRadius = top
+	r.BottomLeftCornerRadius = bottom
+	r.BottomRightCornerRadius = bottom
 }
 
 func (c *Card) applyData() {
@@ -188,14 +194,16 @@ func (c *Card) computeMetrics(width float32) cardMetrics {
 	var leading fyne.Size
 	if c.data.Leading != nil {
 		leading = c.data.Leading.MinSize()
-		p.badgeSize, p.textX = leading.Height, p.padding+leading.Width+theme.Scaled(theme.Gap)
+		p.badgeSize = leading.Height
+		p.textX = p.padding + leading.Width + theme.Scaled(theme.Gap)
 	}
 	if c.data.ShowChevron {
 		p.chevronWidth = theme.Scaled(theme.IconSize + 8)
 	}
 	available := width - p.textX - p.padding - p.chevronWidth
 	if available < MinTextWidth && (p.badgeSize > 0 || p.chevronWidth > 0) {
-		p.textX, p.headerHeight = p.padding, max(p.badgeSize, p.chevronWidth)+theme.Scaled(8)
+		p.textX = p.padding
+		p.headerHeight = max(p.badgeSize, p.chevronWidth) + theme.Scaled(8)
 		available = width - 2*p.padding
 	}
 	available = max(available, 1) // a card may get almost no width during layout
@@ -216,7 +224,8 @@ func (c *Card) computeMetrics(width float32) cardMetrics {
 		p.textWidth -= p.chipsWidth + theme.Scaled(16)
 	}
 	p.textWidth = max(p.textWidth, 1)
-	p.titleHeight, p.subtitleHeight = c.title.HeightFor(p.textWidth), c.subtitle.HeightFor(p.textWidth)
+	p.titleHeight = c.title.HeightFor(p.textWidth)
+	p.subtitleHeight = c.subtitle.HeightFor(p.textWidth)
 	content := p.titleHeight + p.subtitleHeight
 	if p.chipsAreBelowText {
 		content += p.chipsHeight + chips
@@ -258,7 +267,10 @@ func (c *Card) TapMeaning() any {
 // CreateRenderer implements fyne.Widget.
 func (c *Card) CreateRenderer() fyne.WidgetRenderer {
 	background, ring := c.background, render.NewRect()
-	circle, number, icon, chevron := canvas.NewCircle(nil), &canvas.Text{}, render.NewIconRaster(), render.NewIconRaster()
+	circle := canvas.NewCircle(nil)
+	number := &canvas.Text{}
+	icon := render.NewIconRaster()
+	chevron := render.NewIconRaster()
 	d := &render.Renderer{Size: c.Size}
 	d.OnLayout = func(size fyne.Size) {
 		p := c.measure(size.Width)
@@ -309,23 +321,28 @@ func (c *Card) placeText(p cardMetrics, size fyne.Size) {
 	y := (size.Height + p.headerHeight - content) / 2
 	render.Place(c.title, p.textX, y, p.textWidth, p.titleHeight)
 	render.Place(c.subtitle, p.textX, y+p.titleHeight, p.textWidth, p.subtitleHeight)
-	x, top := p.textX, y+p.titleHeight+p.subtitleHeight+theme.Scaled(8)
+	x := p.textX
+	top := y + p.titleHeight + p.subtitleHeight + theme.Scaled(8)
 	if !p.chipsAreBelowText {
-		x, top = size.Width-p.padding-p.chevronWidth-p.chipsWidth, (size.Height-p.chipsHeight)/2
+		x = size.Width - p.padding - p.chevronWidth - p.chipsWidth
+		top = (size.Height - p.chipsHeight) / 2
 	}
 	flow := &flowLayout{gap: 8}
 	flow.arrange(c.chips(), p.chipsWidth+1, func(o fyne.CanvasObject, cx, cy, w, h float32) { render.Place(o, x+cx, top+cy, w, h) })
 }
 
 func (c *Card) paint(background, ring *canvas.Rectangle) {
-	fill, border := theme.CardBackground, theme.SeparatorColor
+	fill := theme.CardBackground
+	border := theme.SeparatorColor
 	if c.data.Compact {
 		fill, border = "", ""
 	}
 	stroke := float32(1)
 	switch {
 	case c.data.Selected && theme.HighContrast():
-		fill, border, stroke = theme.AccentBackground, theme.AccentColor, 3
+		fill = theme.AccentBackground
+		border = theme.AccentColor
+		stroke = 3
 	case c.data.Selected:
 		fill = theme.AccentBackground
 	case c.data.IsWaiting:
@@ -338,15 +355,20 @@ func (c *Card) paint(background, ring *canvas.Rectangle) {
 }
 
 func paintBadge(badge Badge, circle *canvas.Circle, number *canvas.Text, icon render.IconRaster) {
-	fill, ink, name := theme.GreyBackground, theme.Foreground, badge.Icon
+	fill := theme.GreyBackground
+	ink := theme.Foreground
+	name := badge.Icon
 	circle.Hidden = badge == (Badge{})
 	switch {
 	case badge.ShowsCheckMark:
-		fill, ink, name = theme.PositiveBackground, theme.PositiveColor, icons.Check
+		fill = theme.PositiveBackground
+		ink = theme.PositiveColor
+		name = icons.Check
 	case badge.IsCurrent:
 		fill, ink = theme.AccentColor, theme.TextOnAccent
 	case badge.Icon != "":
-		circle.Hidden, ink = true, theme.AccentColor
+		circle.Hidden = true
+		ink = theme.AccentColor
 	}
 	circle.FillColor = theme.Color(fill)
 	icon.Set(name, ink)

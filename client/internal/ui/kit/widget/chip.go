@@ -69,7 +69,8 @@ func (c *Chip) Kind() ChipKind { return c.kind }
 // Set changes the text and kind.
 func (c *Chip) Set(text string, kind ChipKind) {
 	if c.text != text || c.kind != kind {
-		c.text, c.kind = text, kind
+		c.text = text
+		c.kind = kind
 		c.Refresh()
 	}
 }
@@ -134,7 +135,8 @@ func (c *Chip) HeightFor(width float32) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (c *Chip) CreateRenderer() fyne.WidgetRenderer {
-	background, icon := render.NewRect(), render.NewIconRaster()
+	background := render.NewRect()
+	icon := render.NewIconRaster()
 	words := NewText(c.text, c.style())
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)

@@ -72,7 +72,8 @@ func NewConfirmDialog(q Confirmation, onYes func()) *Dialog {
 	if q.HelpText != "" {
 		objects = append(objects, NewText(q.HelpText, StyleBody.Colored(theme.SecondaryTextColor)))
 	}
-	s.content, s.footer = NewScroll(Column(dialogGap, objects...)), DialogButtons(no, yes)
+	s.content = NewScroll(Column(dialogGap, objects...))
+	s.footer = DialogButtons(no, yes)
 	s.ExtendBaseWidget(s)
 	return s
 }
@@ -204,7 +205,8 @@ func (s *Dialog) panelBounds(size fyne.Size) (x, y, w, h float32) {
 		w = size.Width
 	}
 	content, foot := s.contentHeights(w - 2*pad)
-	if h = min(content+foot+2*pad, size.Height-theme.Scaled(24)); isAtBottom {
+	h = min(content+foot+2*pad, size.Height-theme.Scaled(24))
+	if isAtBottom {
 		return 0, size.Height - h, w, h
 	}
 	if at := s.corner; at != nil {
@@ -221,7 +223,8 @@ func (s *Dialog) ContentWidth(size fyne.Size) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (s *Dialog) CreateRenderer() fyne.WidgetRenderer {
-	scrim, panel := canvas.NewRectangle(nil), render.NewRect()
+	scrim := canvas.NewRectangle(nil)
+	panel := render.NewRect()
 	layout := func(size fyne.Size) {
 		render.Place(scrim, 0, 0, size.Width, size.Height)
 		x, y, w, h := s.panelBounds(size)
@@ -237,7 +240,8 @@ func (s *Dialog) CreateRenderer() fyne.WidgetRenderer {
 	refresh := func() {
 		scrim.FillColor = theme.Color(theme.DialogBackdrop)
 		render.StyleRect(panel, theme.CardBackground, theme.SeparatorColor, 1, theme.CornerRadius)
-		if scrim.Hidden = s.corner != nil; scrim.Hidden {
+		scrim.Hidden = s.corner != nil
+		if scrim.Hidden {
 			render.StyleRect(panel, theme.CardBackground, theme.BorderColor, 1, theme.SmallCornerRadius)
 		}
 	}

@@ -78,7 +78,9 @@ func (e *ExcerptRow) wrapLines(available float32) (lines [][]textSegment) {
 			for _, word := range BreakWord(whole, style, available) {
 				w := style.Measure(word).Width
 				if x > 0 && x+2*space+w > available {
-					lines, line, x = append(lines, line), nil, 0
+					lines = append(lines, line)
+					line = nil
+					x = 0
 				}
 				line, x = appendWord(line, x, w, space, word, part.marked)
 			}
@@ -109,14 +111,17 @@ func (e *ExcerptRow) HeightFor(width float32) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (e *ExcerptRow) CreateRenderer() fyne.WidgetRenderer {
-	background, ring, number := render.NewRect(), render.NewRect(), &canvas.Text{}
+	background := render.NewRect()
+	ring := render.NewRect()
+	number := &canvas.Text{}
 	d := &render.Renderer{Size: e.Size}
 	d.OnLayout = func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		PlaceFocusRing(ring, size)
 		if available := e.textWidth(size.Width); e.lines == nil || available != e.width || e.fontSize != theme.Size(theme.BodyTextSize) {
 			e.lines = e.wrapLines(available)
-			e.width, e.fontSize = available, theme.Size(theme.BodyTextSize)
+			e.width = available
+			e.fontSize = theme.Size(theme.BodyTextSize)
 			d.Children = append(d.Children[:3:3], e.buildTextSegments()...)
 		}
 		top := (size.Height - float32(len(e.lines))*e.lineHeight()) / 2
@@ -165,7 +170,8 @@ func (e *ExcerptRow) buildTextSegments() (out []fyne.CanvasObject) {
 }
 
 func (e *ExcerptRow) placeTextSegments(objects []fyne.CanvasObject, top float32) {
-	i, h := 0, e.lineHeight()
+	i := 0
+	h := e.lineHeight()
 	for n, line := range e.lines {
 		for _, p := range line {
 			x, y := e.pageNumberWidth()+p.x, top+float32(n)*h

@@ -75,7 +75,8 @@ func (l *columnLayout) sum(objects []fyne.CanvasObject, heightOf func(fyne.Canva
 	var above fyne.CanvasObject
 	for _, o := range objects {
 		if o.Visible() {
-			total, above = total+l.gapBetween(above, o)+heightOf(o), o
+			total = total + l.gapBetween(above, o) + heightOf(o)
+			above = o
 		}
 	}
 	return total
@@ -89,7 +90,8 @@ func (l *columnLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	var width float32
 	height := l.sum(objects, func(o fyne.CanvasObject) float32 {
 		m := o.MinSize()
-		if width = max(width, m.Width); l.width > 0 {
+		width = max(width, m.Width)
+		if l.width > 0 {
 			return HeightFor(o, l.width)
 		}
 		return m.Height
@@ -115,9 +117,11 @@ func (l *columnLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 			}
 			card.setNeighbours(above, below)
 		}
-		top, h := y+l.gapBetween(above, o), HeightFor(o, size.Width)
+		top := y + l.gapBetween(above, o)
+		h := HeightFor(o, size.Width)
 		render.Place(o, 0, top, size.Width, h)
-		y, above = top+h, o
+		y = top + h
+		above = o
 	}
 }
 
@@ -150,7 +154,8 @@ func (l *flowLayout) arrange(objects []fyne.CanvasObject, width float32, place f
 		w := min(naturalWidth(o), width)
 		if x > 0 && x+w > width+0.5 {
 			y += l.placeLine(line, y, width, place) + gap
-			x, line = 0, line[:0]
+			x = 0
+			line = line[:0]
 		}
 		line = append(line, flowItem{o, x, w, HeightFor(o, w)})
 		x += w + gap
@@ -167,7 +172,8 @@ type flowItem struct {
 func (l *flowLayout) placeLine(line []flowItem, y, width float32, place func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
 	var height, indent float32
 	for _, f := range line {
-		if height = max(height, f.h); l.isRightAligned {
+		height = max(height, f.h)
+		if l.isRightAligned {
 			indent = max(width-f.x-f.w, 0)
 		}
 	}

@@ -83,7 +83,8 @@ const (
 
 // topAndBottomHeights returns the heights of the top and bottom, reduced if the frame is too small.
 func (l *frameLayout) topAndBottomHeights(size fyne.Size) (top, bottom float32) {
-	top, bottom = l.top.height(size.Width), l.bottom.height(size.Width)
+	top = l.top.height(size.Width)
+	bottom = l.bottom.height(size.Width)
 	tight := min(theme.Scaled(minMiddleHeight), size.Height*0.3)
 	if top+bottom <= size.Height-tight {
 		return top, bottom
@@ -113,7 +114,8 @@ func (l *frameLayout) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 		l.updateObjects()
 	}
 	if !high {
-		top, bottom = l.top.height(size.Width), l.bottom.height(size.Width)
+		top = l.top.height(size.Width)
+		bottom = l.bottom.height(size.Width)
 	}
 	if l.top.object != nil {
 		render.Place(l.top.displayedObject(), 0, 0, size.Width, top)

@@ -67,8 +67,12 @@ func (f *obstacles) add(o fyne.CanvasObject, origin fyne.Position, clip Bounds, 
 	case *fyne.Container:
 		children = o.Objects
 	case *Scroll:
-		if children, clip, f.scrolls[o] = []fyne.CanvasObject{o.Content}, seen, seen; f.isLasting {
-			origin, controls = origin.Subtract(o.Content.Position()), &f.scrolled
+		children = []fyne.CanvasObject{o.Content}
+		clip = seen
+		f.scrolls[o] = seen
+		if f.isLasting {
+			origin = origin.Subtract(o.Content.Position())
+			controls = &f.scrolled
 		}
 	default:
 		children = f.addWidget(o, seen, clip, controls)
@@ -90,11 +94,14 @@ func (f *obstacles) addWidget(o fyne.CanvasObject, seen, clip Bounds, controls *
 	case *Chip, *Icon, *fynewidget.Separator, *NoticeSummary:
 		f.content = append(f.content, seen)
 	case *Panel:
-		if children = o.Parts(); o.fill == theme.NavigationBackground {
-			children, *controls = nil, append(*controls, seen)
+		children = o.Parts()
+		if o.fill == theme.NavigationBackground {
+			children = nil
+			*controls = append(*controls, seen)
 		}
 	case *Floating:
-		if f.notices = append(f.notices, placedNotice{o, seen}); o.Visible() || f.isLasting {
+		f.notices = append(f.notices, placedNotice{o, seen})
+		if o.Visible() || f.isLasting {
 			*controls = append(*controls, seen)
 		}
 	case interface{ PanelSpan() (x, width float32) }: // a message belongs beside a side panel
@@ -117,7 +124,8 @@ func (f *obstacles) tops(height, margin float32) []float32 {
 	lowest := max(f.size.Height-height-margin, 0)
 	tops := []float32{lowest, min(margin, lowest)}
 	for _, c := range f.controls {
-		if tops = append(tops, c.Y-height-margin); !f.isLasting {
+		tops = append(tops, c.Y-height-margin)
+		if !f.isLasting {
 			tops = append(tops, c.Y, c.Y+c.Height+margin)
 		}
 	}
@@ -128,7 +136,9 @@ func (f *obstacles) tops(height, margin float32) []float32 {
 // bestArea returns the area that covers the fewest controls, and then is lowest and covers the least content.
 func (f *obstacles) bestArea(heightFor func(width float32) float32) (best Bounds) {
 	const controlCost, scrolledCost = 1e5, 10 // for each square unit; content costs 1
-	margin, lowestCost, distanceCost := theme.Scaled(messageMargin), float32(math.MaxFloat32), float32(20)
+	margin := theme.Scaled(messageMargin)
+	lowestCost := float32(math.MaxFloat32)
+	distanceCost := float32(20)
 	if f.isLasting {
 		distanceCost = 2000
 	}
@@ -139,8 +149,10 @@ func (f *obstacles) bestArea(heightFor func(width float32) float32) (best Bounds
 			for _, x := range []float32{(f.size.Width - w) / 2, f.size.Width - w - margin, margin} {
 				b := Bounds{x, y, w, h}
 				cost := controlCost*b.overlap(f.controls...) + scrolledCost*b.overlap(f.scrolled...) + b.overlap(f.content...)
-				if cost += distanceCost*(f.size.Height-y-h) + h; cost < lowestCost {
-					best, lowestCost = b, cost
+				cost += distanceCost*(f.size.Height-y-h) + h
+				if cost < lowestCost {
+					best = b
+					lowestCost = cost
 				}
 			}
 		}
@@ -151,10 +163,13 @@ func (f *obstacles) bestArea(heightFor func(width float32) float32) (best Bounds
 // bestGap returns an area without a control that is as high as one, such as the title of a page. It is as near to the
 // given width as possible, and then covers the least content. Its width is 0 if there is none.
 func (f *obstacles) bestGap(width float32) (best Bounds) {
-	margin, height, lowestCost := theme.Scaled(2), theme.ControlSize(), float32(math.MaxFloat32)
+	margin := theme.Scaled(2)
+	height := theme.ControlSize()
+	lowestCost := float32(math.MaxFloat32)
 	slices.SortStableFunc(f.controls, func(a, b Bounds) int { return cmp.Compare(a.X, b.X) })
 	for _, y := range f.tops(height, margin) {
-		x, row := margin, Bounds{0, y, f.size.Width + 1, height}
+		x := margin
+		row := Bounds{0, y, f.size.Width + 1, height}
 		for _, c := range append(f.controls, Bounds{f.size.Width, y, 1, height}) {
 			if row.overlap(c) == 0 {
 				continue
@@ -163,7 +178,8 @@ func (f *obstacles) bestGap(width float32) (best Bounds) {
 			b := Bounds{c.X - 2*margin - w, y, w, height}
 			misalignment := min(max(y-c.Y, c.Y-y), height/4) // with the control beside it
 			if cost := 2*height*(width-w) + 2*w*misalignment + b.overlap(f.content...); w > 0 && cost < lowestCost {
-				best, lowestCost = b, cost
+				best = b
+				lowestCost = cost
 			}
 			x = max(x, c.X+c.Width+margin)
 		}

@@ -102,7 +102,8 @@ const galleryGap = 16
 
 // statesGallery shows the tabs, each kind of chip, and the buttons and rows in each state.
 func statesGallery() fyne.CanvasObject {
-	chips, rows := widget.NewWrappingRow(8), widget.Column(0)
+	chips := widget.NewWrappingRow(8)
+	rows := widget.Column(0)
 	for kind, text := range []string{"Hạn chế", "Đã xác nhận", "Mới", "Hạn 30/12", "Quá hạn 1 ngày", "Mất kết nối", "Chung"} {
 		chips.Add(widget.NewChip(text, widget.ChipKind(kind)))
 	}
@@ -136,13 +137,15 @@ func statesGallery() fyne.CanvasObject {
 func TestGalleryMenu(t *testing.T) {
 	theme.Apply(test.NewTempApp(t), theme.Options{Mode: theme.Light})
 	for name, width := range map[string]float32{"phone": 360, "tablet": 800} {
-		w, ranAfterClosing := test.NewTempWindow(t, rowsGallery()), false
+		w := test.NewTempWindow(t, rowsGallery())
+		ranAfterClosing := false
 		w.SetPadded(false)
 		w.Resize(fyne.NewSize(width, 600))
 		widget.ShowMenu(w.Canvas(), widget.MenuItem{Icon: icons.Bookmark, Label: "Đánh dấu trang"},
 			widget.MenuItem{Icon: icons.Download, Label: "Lưu bản có ghi chú", Run: func() { ranAfterClosing = w.Canvas().Overlays().Top() == nil }})
 		uitest.AssertSnapshot(t, "gallery/menu-"+name, w.Canvas(), nil)
-		if uitest.TapText(w.Canvas(), "Lưu bản có ghi chú"); !ranAfterClosing {
+		uitest.TapText(w.Canvas(), "Lưu bản có ghi chú")
+		if !ranAfterClosing {
 			t.Errorf("%s: the action did not run, or the menu was still open", name)
 		}
 	}

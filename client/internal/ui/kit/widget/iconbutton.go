@@ -77,7 +77,9 @@ func (b *IconButton) WithoutLabel() *IconButton {
 // IconOnly returns a copy of the button without its label.
 func (b *IconButton) IconOnly() *IconButton {
 	c := NewIconButton(b.icon, "", b.OnTapped)
-	c.selected, c.disabled, c.name = b.selected, b.disabled, b.Name()
+	c.selected = b.selected
+	c.disabled = b.disabled
+	c.name = b.Name()
 	return c
 }
 
@@ -95,7 +97,8 @@ func (b *IconButton) Selected() bool { return b.selected }
 // Set changes the icon and label.
 func (b *IconButton) Set(icon icons.Name, label string) {
 	if b.icon != icon || b.label != label {
-		b.icon, b.label = icon, label
+		b.icon = icon
+		b.label = label
 		b.Refresh()
 	}
 }
@@ -108,7 +111,8 @@ func (b *IconButton) Name() string { return cmp.Or(b.label, b.name) }
 
 // MouseIn implements desktop.Hoverable. A button without a label shows its name as a tooltip.
 func (b *IconButton) MouseIn(e *desktop.MouseEvent) {
-	if b.Pressable.MouseIn(e); b.label == "" && e != nil {
+	b.Pressable.MouseIn(e)
+	if b.label == "" && e != nil {
 		ShowTooltip(b.name, e.AbsolutePosition)
 	}
 }
@@ -147,7 +151,8 @@ func (b *IconButton) background() fyne.ThemeColorName {
 }
 
 func (b *IconButton) size() fyne.Size {
-	side, icon := theme.ControlSize(), theme.Scaled(theme.IconSize)
+	side := theme.ControlSize()
+	icon := theme.Scaled(theme.IconSize)
 	if b.label == "" {
 		return fyne.NewSize(side, side)
 	}
@@ -201,7 +206,9 @@ func (b *IconButton) CreateRenderer() fyne.WidgetRenderer {
 	if b.chip != nil {
 		return b.newChipRenderer()
 	}
-	background, ring, icon := render.NewRect(), render.NewRect(), render.NewIconRaster()
+	background := render.NewRect()
+	ring := render.NewRect()
+	icon := render.NewIconRaster()
 	word := NewText(b.label, b.style())
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)

@@ -31,7 +31,8 @@ func StartInertia(list fyne.CanvasObject, speed float32, scrollBy func(float32) 
 	if before := activeInertialScroll.Swap(now); before != nil {
 		before.stopped.Store(true)
 	}
-	lasts, gone := g.Duration(), float32(0)
+	lasts := g.Duration()
+	gone := float32(0)
 	var run *fyne.Animation
 	run = fyne.NewAnimation(lasts, func(part float32) {
 		way := g.Distance(time.Duration(float64(part) * float64(lasts)))

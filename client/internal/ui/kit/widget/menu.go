@@ -36,7 +36,8 @@ func ShowContextMenu(c fyne.Canvas, at fyne.Position, items ...MenuItem) {
 	const width = 360
 	rows := Column(0)
 	menu := NewDialog(NewScroll(rows), width)
-	menu.isSheet, menu.corner = true, &at
+	menu.isSheet = true
+	menu.corner = &at
 	for _, item := range items {
 		rows.Add(menu.newMenuRow(item))
 	}

@@ -94,7 +94,9 @@ func (t *Toast) Message() *Banner { return t.banner }
 
 // Show replaces the message; nil removes it.
 func (t *Toast) Show(message *Banner) {
-	t.banner, t.size, t.box.Objects = message, fyne.Size{}, t.box.Objects[:1:1]
+	t.banner = message
+	t.size = fyne.Size{}
+	t.box.Objects = t.box.Objects[:1:1]
 	t.AvoidControls()
 	render.Repaint(t.box)
 }
@@ -110,7 +112,8 @@ func (t *Toast) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 
 // AvoidControls moves the message if the screen now has a control below it.
 func (t *Toast) AvoidControls() {
-	screen, size := t.box.Objects[0], t.box.Size()
+	screen := t.box.Objects[0]
+	size := t.box.Size()
 	if t.banner == nil || size.Width <= 0 {
 		return
 	}
@@ -118,15 +121,19 @@ func (t *Toast) AvoidControls() {
 	if size == t.size && t.area.overlap(f.controls...) == 0 {
 		return
 	}
-	area, message := f.bestArea(t.banner.HeightFor), fyne.CanvasObject(NewFloating(t.banner))
+	area := f.bestArea(t.banner.HeightFor)
+	message := fyne.CanvasObject(NewFloating(t.banner))
 	if area.overlap(f.controls...) > 0 || area.Height > size.Height/2 {
-		if area = f.bestGap(theme.Scaled(messageWidth)); area.Width < minTextWidthBesideChips {
+		area = f.bestGap(theme.Scaled(messageWidth))
+		if area.Width < minTextWidthBesideChips {
 			area = f.bestArea(func(float32) float32 { return theme.ControlSize() })
 		}
 		message = t.shortMessage(area.Width)
 	}
 	if size != t.size || area != t.area {
-		t.area, t.size, t.box.Objects = area, size, []fyne.CanvasObject{screen, message}
+		t.area = area
+		t.size = size
+		t.box.Objects = []fyne.CanvasObject{screen, message}
 		render.Place(message, area.X, area.Y, area.Width, area.Height)
 		render.Repaint(t.box)
 	}
@@ -134,7 +141,8 @@ func (t *Toast) AvoidControls() {
 
 // shortMessage returns the message's short form. A tap opens the whole message with its button.
 func (t *Toast) shortMessage(width float32) *ShortMessage {
-	b, m := t.banner, newShortMessage()
+	b := t.banner
+	m := newShortMessage()
 	m.set(b, b.text.text, b.text.text)
 	m.OnPress = func() { ShowWholeText(m, b.text.text) }
 	if b.action != nil {

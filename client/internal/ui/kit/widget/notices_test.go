@@ -33,17 +33,22 @@ func positionOf(o fyne.CanvasObject) fyne.Position {
 }
 
 func TestNoticeLeavesEveryControlReachable(t *testing.T) {
-	rows, notices, taps := widget.Column(0), widget.Column(0), 0
+	rows := widget.Column(0)
+	notices := widget.Column(0)
+	taps := 0
 	var list *widget.Scroll
 	var send *widget.Button
 	c := showInWindow(t, theme.Options{}, fyne.NewSize(360, 640), func(fyne.Canvas) fyne.CanvasObject {
 		for range 40 {
 			rows.Add(widget.NewCard(widget.CardData{Title: "Nội dung"}, func() { taps++ }))
 		}
-		list, send = widget.NewScroll(rows), widget.NewButton("Gửi", widget.ButtonFilled, nil)
+		list = widget.NewScroll(rows)
+		send = widget.NewButton("Gửi", widget.ButtonFilled, nil)
 		return widget.WithNotices(widget.NewTopMiddleBottomLayout(nil, list, send), notices)
 	})
-	size, notice, last := list.Size(), widget.NewBanner(widget.BannerOffline, "Mất kết nối", "", nil), rows.Objects[39]
+	size := list.Size()
+	notice := widget.NewBanner(widget.BannerOffline, "Mất kết nối", "", nil)
+	last := rows.Objects[39]
 	notices.Add(notice)
 	c.Content().Refresh()
 	if list.Size() != size || positionOf(notice).Y+notice.Size().Height > positionOf(send).Y {
@@ -55,10 +60,12 @@ func TestNoticeLeavesEveryControlReachable(t *testing.T) {
 		t.Error("the last row stays below the notice")
 	}
 	notices.RemoveAll()
-	if c.Content().Refresh(); positionOf(last) != end {
+	c.Content().Refresh()
+	if positionOf(last) != end {
 		t.Error("the list moves when the notice goes")
 	}
-	if test.TapCanvas(c, end.AddXY(100, 20)); taps != 1 {
+	test.TapCanvas(c, end.AddXY(100, 20))
+	if taps != 1 {
 		t.Error("the last row cannot be tapped")
 	}
 }
@@ -114,7 +121,8 @@ func TestGalleryPage(t *testing.T) {
 }
 
 func TestSummaryStandsForNoticesOverALongList(t *testing.T) {
-	rows, read := widget.Column(0), 0
+	rows := widget.Column(0)
+	read := 0
 	var summary *widget.NoticeSummary
 	var page, notices *fyne.Container
 	c := showInWindow(t, theme.Options{}, fyne.NewSize(768, 640), func(c fyne.Canvas) fyne.CanvasObject {
@@ -122,14 +130,16 @@ func TestSummaryStandsForNoticesOverALongList(t *testing.T) {
 			widget.NewBanner(widget.BannerNotice, "Mời chụp ảnh", "Đã xem", func() { read++ }))
 		list := widget.NewScroll(rows)
 		list.Move(fyne.NewPos(800, 0)) // where an earlier layout left it
-		summary, page = widget.NewNoticeSummary(), widget.WithNotices(list, notices)
+		summary = widget.NewNoticeSummary()
+		page = widget.WithNotices(list, notices)
 		return container.NewStack(widget.NewTopMiddleBottomLayout(widget.PageHeader{Title: "Phiên họp thường kỳ tháng 12 năm 2026"}.Build(c), page, nil),
 			container.NewWithoutLayout(summary))
 	})
 	expect := func(step string, hasSummary, hasNotices bool) {
 		t.Helper()
 		c.Content().Refresh()
-		if summary.Update(c.Content()); summary.IsShown() != hasSummary || page.Objects[1].Visible() != hasNotices {
+		summary.Update(c.Content())
+		if summary.IsShown() != hasSummary || page.Objects[1].Visible() != hasNotices {
 			t.Fatalf("%s: summary %t, notices %t", step, summary.IsShown(), page.Objects[1].Visible())
 		}
 	}
@@ -146,13 +156,15 @@ func TestSummaryStandsForNoticesOverALongList(t *testing.T) {
 	expect("expanded", true, true)
 	test.TapCanvas(c, at.AddXY(60, 0)) // not a double tap
 	expect("collapsed", true, false)
-	if test.TapCanvas(c, at.AddXY(summary.Size().Width-40, 0)); read != 1 {
+	test.TapCanvas(c, at.AddXY(summary.Size().Width-40, 0))
+	if read != 1 {
 		t.Error("the summary lacks the button of the urgent notice")
 	}
 	undone := false
 	notices.Add(widget.NewBanner(widget.BannerSuccess, "Đã xóa nội dung", "Hoàn tác", func() { undone = true }))
 	expect("after an edit", true, false)
-	if test.TapCanvas(c, summary.Position().AddXY(summary.Size().Width-50, 10)); !undone {
+	test.TapCanvas(c, summary.Position().AddXY(summary.Size().Width-50, 10))
+	if !undone {
 		t.Error("a standing notice hides the undo button")
 	}
 	rows.RemoveAll()

@@ -43,7 +43,8 @@ func summariesOf(o fyne.CanvasObject) (all []*Banner, ok bool) {
 	case *fyne.Container:
 		for _, child := range o.Objects {
 			more, ok := summariesOf(child)
-			if all = append(all, more...); !ok {
+			all = append(all, more...)
+			if !ok {
 				return nil, false
 			}
 		}
@@ -88,12 +89,14 @@ func (s *NoticeSummary) Update(screen fyne.CanvasObject) {
 		render.Repaint(screen)
 	}
 	if parts == nil {
-		covering, banners = nil, nil
+		covering = nil
+		banners = nil
 		s.Resize(fyne.Size{})
 	}
 	s.clampTitles(f.titles)
 	if len(banners) != s.count {
-		s.count, s.isExpanded = len(banners), false
+		s.count = len(banners)
+		s.isExpanded = false
 	}
 	for _, n := range f.notices {
 		if isCollapsed := !s.isExpanded && slices.Contains(covering, n); n.Hidden != isCollapsed {
@@ -133,14 +136,17 @@ func (f *obstacles) coveringNotices() (covering []placedNotice, banners []*Banne
 	}
 	var fixed []Bounds
 	for scroll, b := range f.scrolls {
-		if fixed = append(fixed, b); scroll.Content.Size().Height-scroll.reserved > scroll.Size().Height {
+		fixed = append(fixed, b)
+		if scroll.Content.Size().Height-scroll.reserved > scroll.Size().Height {
 			f.controls = append(f.controls, b)
 		}
 	}
 	for _, n := range slices.Backward(f.notices) {
 		own, _ := summariesOf(n.content.object)
-		if fixed = append(fixed, n.bounds); len(own) > 0 && n.bounds.overlap(f.controls...) > 0 {
-			covering, banners = append(covering, n), append(banners, own...)
+		fixed = append(fixed, n.bounds)
+		if len(own) > 0 && n.bounds.overlap(f.controls...) > 0 {
+			covering = append(covering, n)
+			banners = append(banners, own...)
 		}
 	}
 	f.controls = append(f.controls, fixed...)
@@ -149,7 +155,8 @@ func (f *obstacles) coveringNotices() (covering []placedNotice, banners []*Banne
 		sorted = append(sorted, slices.DeleteFunc(slices.Clone(banners), func(b *Banner) bool { return b.kind != kind })...)
 	}
 	// A warning may stand for hours, and must not hide the few seconds in which an edit can be undone.
-	if i := slices.IndexFunc(sorted, func(b *Banner) bool { return b.kind == BannerSuccess && b.action != nil }); i > 0 && sorted[0].kind == BannerNotice {
+	i := slices.IndexFunc(sorted, func(b *Banner) bool { return b.kind == BannerSuccess && b.action != nil })
+	if i > 0 && sorted[0].kind == BannerNotice {
 		sorted = slices.Concat(sorted[i:i+1], sorted[:i], sorted[i+1:])
 	}
 	return covering, sorted
@@ -165,7 +172,8 @@ func (s *NoticeSummary) arrange(f *obstacles, banners []*Banner) []fyne.CanvasOb
 	for _, b := range banners {
 		whole = append(whole, b.text.text)
 	}
-	text, last := whole[0], banners[len(banners)-1]
+	text := whole[0]
+	last := banners[len(banners)-1]
 	switch offline := i18n.T("state.offline_short"); {
 	case banners[0].kind == BannerOffline: // it may last for days, so it must leave room for the title
 		text = offline
@@ -179,7 +187,8 @@ func (s *NoticeSummary) arrange(f *obstacles, banners []*Banner) []fyne.CanvasOb
 	width := max(Style{Size: theme.SmallTextSize}.Measure(text).Width+theme.Scaled(2*messageMargin+2), theme.Scaled(minTextWidth))
 	if action := banners[0].action; action != nil {
 		s.action.SetLabel(action.label)
-		s.action.OnTapped, buttonWidth = action.OnTapped, s.action.NaturalWidth()+gap
+		s.action.OnTapped = action.OnTapped
+		buttonWidth = s.action.NaturalWidth() + gap
 		width = max(width, theme.Scaled(minTextWidthBesideButton+1)) + buttonWidth
 	}
 	area := f.bestGap(min(width, theme.Scaled(messageWidth)))
@@ -196,7 +205,8 @@ func (s *NoticeSummary) arrange(f *obstacles, banners []*Banner) []fyne.CanvasOb
 		render.Place(s.message, area.Width-area.Height, 0, area.Height, area.Height)
 		return []fyne.CanvasObject{compact, s.message}
 	case buttonWidth == 0 || area.Width-buttonWidth < theme.Scaled(minTextWidthBesideButton):
-		parts, buttonWidth = parts[:1], 0
+		parts = parts[:1]
+		buttonWidth = 0
 	}
 	s.message.set(banners[0], i18n.JoinWithDots(whole...), text)
 	render.Place(s.message, 0, 0, area.Width-buttonWidth, area.Height)
@@ -234,7 +244,8 @@ func newShortMessage() *ShortMessage {
 // set shows short in the colours of b.
 func (m *ShortMessage) set(b *Banner, whole, short string) {
 	fill, ink, _ := b.appearance()
-	if m.whole = whole; fill != m.fill || short != m.text.text {
+	m.whole = whole
+	if fill != m.fill || short != m.text.text {
 		m.fill, m.ink = fill, ink
 		m.text.SetStyle(Style{Size: theme.SmallTextSize, Color: ink, MaxLines: 2}.Centered())
 		m.text.SetText(short)
@@ -244,7 +255,8 @@ func (m *ShortMessage) set(b *Banner, whole, short string) {
 
 // CreateRenderer implements fyne.Widget.
 func (m *ShortMessage) CreateRenderer() fyne.WidgetRenderer {
-	background, ring := render.NewRect(), render.NewRect()
+	background := render.NewRect()
+	ring := render.NewRect()
 	layout := func(size fyne.Size) {
 		pad := theme.Scaled(messageMargin)
 		h := m.text.HeightFor(size.Width - 2*pad)

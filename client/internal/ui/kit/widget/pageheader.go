@@ -42,16 +42,22 @@ const minWidthForTitleBesideButtons = 260
 // Build returns the header. Its menu opens on c, which may be nil if that is not known yet. A title of more than two lines is clamped, and the menu shows it whole.
 func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 	var header *Panel
-	style, padX, padY := StyleTitle, float32(24), float32(10)
+	style := StyleTitle
+	padX := float32(24)
+	padY := float32(10)
 	if h.IsCompact {
-		style, padX, padY = StyleCardTitle, 16, 4
+		style = StyleCardTitle
+		padX = 16
+		padY = 4
 	}
-	if style.MaxLines = 2; h.OneLineTitle {
+	style.MaxLines = 2
+	if h.OneLineTitle {
 		style.MaxLines = 1
 	}
 	length := utf8.RuneCountInString(h.Title)
 	if length > maxWholeTitle {
-		if style.Size = theme.CardTitleTextSize; h.IsCompact {
+		style.Size = theme.CardTitleTextSize
+		if h.IsCompact {
 			style.Size = theme.BodyTextSize
 		}
 	}
@@ -67,10 +73,13 @@ func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 		context.MaxLines = 1
 		titles.Objects = slices.Insert(titles.Objects, 0, fyne.CanvasObject(NewText(h.Context, context)))
 	}
-	row, titleAt := []fyne.CanvasObject{container.New(headerTitleLayout{}, titles)}, 0
+	row := []fyne.CanvasObject{container.New(headerTitleLayout{}, titles)}
+	titleAt := 0
 	if h.OnBack != nil {
 		back := NewIconButton(icons.ChevronLeft, i18n.T("common.back"), h.OnBack).WithoutLabel()
-		row, titleAt, padX = slices.Insert(row, 0, fyne.CanvasObject(back)), 1, padX-12
+		row = slices.Insert(row, 0, fyne.CanvasObject(back))
+		titleAt = 1
+		padX = padX - 12
 	}
 	if !h.IsCompact {
 		row = append(row, h.Actions...)
@@ -84,7 +93,8 @@ func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 	}
 	top := Row(padY, titleAt, row...)
 	if len(row) > 1 && c != nil && c.Size().Width < theme.Scaled(minWidthForTitleBesideButtons) {
-		row[titleAt], padX = Column(0), 4
+		row[titleAt] = Column(0)
+		padX = 4
 		top = Column(0, Row(0, titleAt, row...), WithPadding(padX, 0, titles))
 	}
 	rows := []fyne.CanvasObject{WithPadding(padX, padY, top)}

@@ -66,7 +66,9 @@ func (p *Passage) HeightFor(width float32) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (p *Passage) CreateRenderer() fyne.WidgetRenderer {
-	background, bar, ring := render.NewRect(), render.NewRect(), render.NewRect()
+	background := render.NewRect()
+	bar := render.NewRect()
+	ring := render.NewRect()
 	layout := func(size fyne.Size) {
 		side := theme.Scaled(passagePadX)
 		text, note := p.heights(size.Width)
@@ -84,7 +86,8 @@ func (p *Passage) CreateRenderer() fyne.WidgetRenderer {
 		}
 		render.StyleRect(background, fill, "", 0, theme.CornerRadius)
 		render.StyleRect(bar, theme.AccentColor, "", 0, 2)
-		bar.Hidden, p.note.Hidden = !p.isEdited, !p.isEdited
+		bar.Hidden = !p.isEdited
+		p.note.Hidden = !p.isEdited
 		p.PaintFocusRing(ring, theme.CornerRadius+3)
 	}
 	minimum := func() fyne.Size {

@@ -41,13 +41,15 @@ func (b *ProgressBar) Set(fraction float32, color fyne.ThemeColorName) {
 	if b.fraction == fraction && b.color == color {
 		return
 	}
-	b.fraction, b.color = fraction, color
+	b.fraction = fraction
+	b.color = color
 	b.Refresh()
 }
 
 // CreateRenderer implements fyne.Widget.
 func (b *ProgressBar) CreateRenderer() fyne.WidgetRenderer {
-	background, part := render.NewRect(), render.NewRect()
+	background := render.NewRect()
+	part := render.NewRect()
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		render.Place(part, 0, 0, size.Width*b.fraction, size.Height)
@@ -55,7 +57,8 @@ func (b *ProgressBar) CreateRenderer() fyne.WidgetRenderer {
 	refresh := func() {
 		render.StyleRect(background, theme.SeparatorColor, "", 0, 4)
 		render.StyleRect(part, b.color, "", 0, 4)
-		background.Hidden, part.Hidden = b.color == "", b.fraction == 0
+		background.Hidden = b.color == ""
+		part.Hidden = b.fraction == 0
 	}
 	minSize := func() fyne.Size { return fyne.NewSize(theme.Scaled(40), theme.Scaled(8)) }
 	return render.NewRenderer(b, layout, minSize, refresh, background, part)
@@ -89,7 +92,8 @@ func NewProgressRow(icon icons.Name, title string) *ProgressRow {
 // Set updates the state, the fraction done (0 to 1) and the detail text.
 func (r *ProgressRow) Set(state ProgressState, fraction float32, detail string) {
 	same := r.state == state && r.bar.fraction == min(max(fraction, 0), 1) && r.detail.Text() == detail
-	if r.state = state; same && r.button() == r.visibleButton {
+	r.state = state
+	if same && r.button() == r.visibleButton {
 		return
 	}
 	color := map[ProgressState]fyne.ThemeColorName{Running: theme.AccentColor, Done: theme.PositiveColor, Failed: theme.NegativeColor, Warning: theme.NoticeColor}[state]
@@ -127,10 +131,13 @@ func (r *ProgressRow) measure(width float32) progressMetrics {
 		high = max(high, b.MinSize().Height)
 	}
 	if p.textWidth < MinTextWidth {
-		p.textX, p.textWidth, p.headerHeight = theme.Scaled(16), width-2*theme.Scaled(16), high+theme.Scaled(8)
+		p.textX = theme.Scaled(16)
+		p.textWidth = width - 2*theme.Scaled(16)
+		p.headerHeight = high + theme.Scaled(8)
 	}
 	p.textWidth = max(p.textWidth, 1)
-	p.titleHeight, p.detailHeight = r.title.HeightFor(p.textWidth), r.detail.HeightFor(p.textWidth)
+	p.titleHeight = r.title.HeightFor(p.textWidth)
+	p.detailHeight = r.detail.HeightFor(p.textWidth)
 	p.height = p.headerHeight + p.titleHeight + p.detailHeight + theme.Scaled(24)
 	if r.state == Running {
 		p.height += theme.Scaled(8 + 8)
@@ -144,7 +151,8 @@ func (r *ProgressRow) HeightFor(width float32) float32 { return r.measure(width)
 
 // CreateRenderer implements fyne.Widget.
 func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
-	background, icon := render.NewRect(), render.NewIconRaster()
+	background := render.NewRect()
+	icon := render.NewIconRaster()
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		p := r.measure(size.Width)
@@ -166,22 +174,30 @@ func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
 		}
 	}
 	refresh := func() {
-		border, ink, name := theme.SeparatorColor, theme.AccentColor, r.icon
+		border := theme.SeparatorColor
+		ink := theme.AccentColor
+		name := r.icon
 		detail := StyleSecondary
 		switch r.state {
 		case Done:
-			ink, name = theme.PositiveColor, icons.CircleCheck
+			ink = theme.PositiveColor
+			name = icons.CircleCheck
 		case Warning:
-			border, ink, name = theme.NoticeColor, theme.NoticeColor, icons.TriangleAlert
+			border = theme.NoticeColor
+			ink = theme.NoticeColor
+			name = icons.TriangleAlert
 		case Failed:
-			border, ink, name = theme.NegativeColor, theme.NegativeColor, icons.TriangleAlert
+			border = theme.NegativeColor
+			ink = theme.NegativeColor
+			name = icons.TriangleAlert
 			detail = detail.Colored(theme.NegativeColor)
 		}
 		render.StyleRect(background, theme.CardBackground, border, 1.5, theme.CornerRadius)
 		icon.Set(name, ink)
 		r.detail.SetStyle(detail)
 		r.bar.Hidden = r.state != Running
-		r.cancelButton.Hidden, r.retryButton.Hidden = r.button() != r.cancelButton, r.button() != r.retryButton
+		r.cancelButton.Hidden = r.button() != r.cancelButton
+		r.retryButton.Hidden = r.button() != r.retryButton
 	}
 	minSize := func() fyne.Size {
 		w := float32(MinWrapWidth)

@@ -27,13 +27,15 @@ func (l *rowLayout) indexOfObjectToStretch(objects []fyne.CanvasObject, width fl
 	if l.stretchedObjectIndex >= 0 && l.stretchedObjectIndex < len(objects) && objects[l.stretchedObjectIndex].Visible() {
 		return l.stretchedObjectIndex
 	}
-	at, widest := -1, float32(0)
+	at := -1
+	widest := float32(0)
 	if naturalFlowWidth(objects, theme.Scaled(l.gap)) <= width+0.5 {
 		return at
 	}
 	for i, o := range objects {
 		if t, ok := o.(*Text); ok && t.Visible() && t.NaturalWidth() > widest {
-			at, widest = i, t.NaturalWidth()
+			at = i
+			widest = t.NaturalWidth()
 		}
 	}
 	return at
@@ -42,7 +44,8 @@ func (l *rowLayout) indexOfObjectToStretch(objects []fyne.CanvasObject, width fl
 func (l *rowLayout) widths(objects []fyne.CanvasObject, width float32) []float32 {
 	stretch := l.indexOfObjectToStretch(objects, width)
 	ws := make([]float32, len(objects))
-	rest, visible := width, 0
+	rest := width
+	visible := 0
 	for i, o := range objects {
 		if !o.Visible() {
 			continue
@@ -82,7 +85,8 @@ func (l *rowLayout) arrangeWrapped(objects []fyne.CanvasObject, width float32, p
 		if naturalFlowWidth(part, 0) == 0 {
 			return
 		}
-		flow, top := &flowLayout{gap: l.gap}, y
+		flow := &flowLayout{gap: l.gap}
+		top := y
 		y += gap + flow.arrange(part, width, func(o fyne.CanvasObject, x, dy, w, h float32) { place(o, x, top+dy, w, h) })
 	}
 	stretch := l.indexOfObjectToStretch(objects, width)
@@ -113,7 +117,9 @@ func (l *rowLayout) HeightFor(objects []fyne.CanvasObject, width float32) float3
 }
 
 func (l *rowLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
-	width, height, n := float32(0), float32(0), 0
+	width := float32(0)
+	height := float32(0)
+	n := 0
 	for i, o := range objects {
 		if !o.Visible() {
 			continue
@@ -122,7 +128,9 @@ func (l *rowLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 		if i != l.stretchedObjectIndex {
 			w = naturalWidth(o)
 		}
-		width, height, n = width+w, max(height, o.MinSize().Height), n+1
+		width = width + w
+		height = max(height, o.MinSize().Height)
+		n = n + 1
 	}
 	if l.width > 0 {
 		height = l.HeightFor(objects, l.width)

@@ -42,7 +42,8 @@ func (s *Scroll) SetContentAndScrollToTop(content fyne.CanvasObject) {
 // reserveAtEnd adds space after the content for a notice that covers the viewport's lower part. The space stays when the
 // notice goes, because a list that is scrolled to its end would move.
 func (s *Scroll) reserveAtEnd(height float32) {
-	if height = min(height, s.Size().Height-theme.ControlSize()); height > s.reserved {
+	height = min(height, s.Size().Height-theme.ControlSize())
+	if height > s.reserved {
 		s.reserved = height
 		s.Refresh()
 	}
@@ -77,7 +78,8 @@ func (s *Scroll) distanceOutsideViewport(o fyne.CanvasObject) (above, below floa
 // KeepVisible scrolls to o, which just gained focus. It keeps o visible if the viewport then shrinks, for example when
 // the on-screen keyboard opens.
 func (s *Scroll) KeepVisible(o fyne.CanvasObject) {
-	s.objectToKeepVisible, s.trackedFocus = o, nil
+	s.objectToKeepVisible = o
+	s.trackedFocus = nil
 	if c := fyne.CurrentApp().Driver().CanvasForObject(s); c != nil {
 		s.trackedFocus = c.Focused()
 	}
@@ -114,7 +116,8 @@ func (s *Scroll) Resize(size fyne.Size) {
 
 // Scrolled implements fyne.Scrollable. An event without a position comes from the program, and scrolls by exactly its distance.
 func (s *Scroll) Scrolled(e *fyne.ScrollEvent) {
-	if render.NoteInput(); !e.AbsolutePosition.IsZero() {
+	render.NoteInput()
+	if !e.AbsolutePosition.IsZero() {
 		HideTooltip()
 		e = &fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, WheelDistance(runtime.GOOS, e.Scrolled.DY))}
 	}

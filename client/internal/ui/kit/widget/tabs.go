@@ -18,7 +18,8 @@ func newTabRow(labels []string, selected int, onSelected func(int)) *fyne.Contai
 	for i, label := range labels {
 		style := StyleBody.Centered()
 		if i == selected {
-			style.Bold, style.Color = true, theme.AccentColor
+			style.Bold = true
+			style.Color = theme.AccentColor
 		}
 		t := &Tab{label: NewText(label, style), isSelected: i == selected}
 		t.OnPress = func() { onSelected(i) }
@@ -53,9 +54,11 @@ func (t *Tab) HeightFor(width float32) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (t *Tab) CreateRenderer() fyne.WidgetRenderer {
-	underline, ring := render.NewRect(), render.NewRect()
+	underline := render.NewRect()
+	ring := render.NewRect()
 	layout := func(size fyne.Size) {
-		h, thickness := t.label.HeightFor(size.Width), theme.Scaled(3)
+		h := t.label.HeightFor(size.Width)
+		thickness := theme.Scaled(3)
 		render.Place(t.label, 0, (size.Height-h)/2, size.Width, h)
 		render.Place(underline, 0, size.Height-thickness, size.Width, thickness)
 		PlaceFocusRing(ring, size)

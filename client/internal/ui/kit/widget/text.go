@@ -235,7 +235,8 @@ func (s Style) fits(text string, width float32) bool {
 	font := s.font()
 	space, wide := font.Measure(" ").Width, float32(0)
 	for word := range strings.FieldsSeq(text) {
-		if wide += font.Measure(word).Width; wide > width+maxLineWidthEstimateError {
+		wide += font.Measure(word).Width
+		if wide > width+maxLineWidthEstimateError {
 			return false
 		}
 		wide += space
@@ -246,25 +247,31 @@ func (s Style) fits(text string, width float32) bool {
 func wrapParagraph(paragraph string, s Style, width float32) []string {
 	var lines []string
 	font := s.font()
-	line, wide, space := "", float32(0), font.Measure(" ").Width
+	line := ""
+	wide := float32(0)
+	space := font.Measure(" ").Width
 	for word := range strings.FieldsSeq(paragraph) {
 		alone := font.Measure(word).Width
-		candidate, length := word, alone
+		candidate := word
+		length := alone
 		if line != "" {
-			candidate, length = line+" "+word, wide+space+length
+			candidate = line + " " + word
+			length = wide + space + length
 		}
 		if math.Abs(float64(length-width)) < maxLineWidthEstimateError {
 			length = s.Measure(candidate).Width
 		}
 		if length <= width {
-			line, wide = candidate, length
+			line = candidate
+			wide = length
 			continue
 		}
 		if line != "" {
 			lines = append(lines, line)
 		}
 		if alone <= width {
-			line, wide = word, alone
+			line = word
+			wide = alone
 			continue
 		}
 		pieces := BreakWord(word, s, width)
@@ -281,7 +288,8 @@ func BreakWord(word string, s Style, width float32) []string {
 	var pieces []string
 	font := s.font()
 	for rest := []rune(word); len(rest) > 0; {
-		n, wide := 0, float32(0)
+		n := 0
+		wide := float32(0)
 		for n < len(rest) && wide <= width {
 			wide += font.Measure(string(rest[n])).Width
 			n++

@@ -41,13 +41,15 @@ func (t *Toolbar) VariantFor(width float32) int {
 
 // CreateRenderer implements fyne.Widget.
 func (t *Toolbar) CreateRenderer() fyne.WidgetRenderer {
-	background, line := render.NewRect(), canvas.NewLine(nil)
+	background := render.NewRect()
+	line := canvas.NewLine(nil)
 	d := &render.Renderer{Size: t.Size}
 	d.OnLayout = func(size fyne.Size) {
 		if size.Width <= 0 {
 			return
 		}
-		line.Position1, line.Position2 = fyne.NewPos(0, 0.5), fyne.NewPos(size.Width, 0.5)
+		line.Position1 = fyne.NewPos(0, 0.5)
+		line.Position2 = fyne.NewPos(size.Width, 0.5)
 		index := t.VariantFor(size.Width)
 		t.variants[index].Resize(size)
 		background.Resize(size)
@@ -55,7 +57,8 @@ func (t *Toolbar) CreateRenderer() fyne.WidgetRenderer {
 	}
 	d.OnRefresh = func() {
 		render.StyleRect(background, theme.CardBackground, "", 0, 0)
-		line.StrokeColor, line.StrokeWidth = theme.Color(theme.SeparatorColor), 1
+		line.StrokeColor = theme.Color(theme.SeparatorColor)
+		line.StrokeWidth = 1
 	}
 	d.OnMinSize = func() fyne.Size { return fyne.NewSize(MinWrapWidth, theme.Scaled(NormalHeight)) }
 	return d.Init()

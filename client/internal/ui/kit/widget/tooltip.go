@@ -32,7 +32,8 @@ func NewTooltipLayer() fyne.CanvasObject {
 // ShowTooltip shows text below a position of the canvas after TooltipDelay, unless HideTooltip is called first. It
 // does nothing without a mouse.
 func ShowTooltip(text string, at fyne.Position) {
-	if HideTooltip(); text == "" || tooltip.layer == nil || IsTouchInput() || !theme.HasMouseDensity() {
+	HideTooltip()
+	if text == "" || tooltip.layer == nil || IsTouchInput() || !theme.HasMouseDensity() {
 		return
 	}
 	var timer *time.Timer
@@ -54,10 +55,12 @@ func placeTooltip(text string, at fyne.Position) {
 		return // it would be below the dialog
 	}
 	words := NewText(text, Style{Size: theme.SecondaryTextSize, Color: theme.TextOnNavigation})
-	panel, window := NewBar(WithPadding(padX, padY, words)).WithColors(theme.NavigationBackground, ""), box.Size()
+	panel := NewBar(WithPadding(padX, padY, words)).WithColors(theme.NavigationBackground, "")
+	window := box.Size()
 	w := min(words.NaturalWidth()+theme.Scaled(2*padX)+1, theme.Scaled(maxWidth), window.Width)
 	h := panel.HeightFor(w)
-	if at = at.Subtract(driver.AbsolutePositionForObject(box)); at.Y+pointerHeight+h <= window.Height {
+	at = at.Subtract(driver.AbsolutePositionForObject(box))
+	if at.Y+pointerHeight+h <= window.Height {
 		at.Y += pointerHeight
 	} else {
 		at.Y -= h + padY
@@ -73,7 +76,8 @@ func HideTooltip() {
 		return
 	}
 	tooltip.timer.Stop()
-	if tooltip.timer = nil; len(tooltip.layer.Objects) > 0 {
+	tooltip.timer = nil
+	if len(tooltip.layer.Objects) > 0 {
 		tooltip.layer.Objects = nil
 		render.Repaint(tooltip.layer)
 	}

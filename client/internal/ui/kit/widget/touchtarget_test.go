@@ -30,7 +30,8 @@ func TestMinimumTouchTargets(t *testing.T) {
 
 func TestMouseDensity(t *testing.T) {
 	theme.Apply(test.NewTempApp(t), theme.Options{Mouse: true})
-	button, row := widget.NewButton("Lưu", widget.ButtonTinted, nil), widget.NewCard(widget.CardData{Title: "Báo cáo"}, nil)
+	button := widget.NewButton("Lưu", widget.ButtonTinted, nil)
+	row := widget.NewCard(widget.CardData{Title: "Báo cáo"}, nil)
 	if got := [3]float32{button.HeightFor(300), row.HeightFor(300), theme.Size(theme.BodyTextSize)}; got != [3]float32{32, 34, 14} {
 		t.Errorf("button, row and text have the heights %v", got)
 	}

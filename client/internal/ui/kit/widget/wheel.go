@@ -6,7 +6,8 @@ import "phonghop/client/internal/ui/kit/theme"
 // fractions that a touchpad reports scroll in proportion. Fyne's factors are in internal/driver/glfw/scroll_speed_*.go.
 func WheelDistance(goos string, reported float32) float32 {
 	const rowsPerNotch, rowHeight = 3, 51 // 34 with a mouse
-	size, notch := max(reported, -reported), rowsPerNotch*theme.ScaledControl(rowHeight)
+	size := max(reported, -reported)
+	notch := rowsPerNotch * theme.ScaledControl(rowHeight)
 	switch {
 	case goos == "darwin": // the system has applied the user's speed
 		return reported

@@ -45,7 +45,9 @@ func TestGuardedButtonIgnoresPressAfterLabelChange(t *testing.T) {
 }
 
 func TestDialogBlocksInputBehindIt(t *testing.T) {
-	below, yes, gone := 0, 0, 0
+	below := 0
+	yes := 0
+	gone := 0
 	w := showInWindow(t, NewButton("dưới", ButtonTinted, func() { below++ }), fyne.NewSize(800, 600))
 	s := NewConfirmDialog(Confirmation{Title: "Bế mạc?", YesLabel: "Bế mạc", NoLabel: "Hủy"}, func() { yes++ })
 	s.OnDismissed = func() { gone++ }

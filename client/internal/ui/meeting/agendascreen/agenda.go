@@ -92,7 +92,8 @@ func (v *Page) isWiderThan(width float32) bool {
 // the download progress of single pages.
 func (v *Page) Model() any {
 	v.view = v.Agenda.Meeting(v.MeetingID)
-	if v.refreshDesk(); v.deskTab() != nil {
+	v.refreshDesk()
+	if v.deskTab() != nil {
 		return v.deskModel()
 	}
 	if v.Shell.NeedsFullRedraw() {
@@ -102,10 +103,12 @@ func (v *Page) Model() any {
 		v.openingItem = id
 		v.list.reveal(v.SelectedItem().ID)
 	}
-	v.section, v.serviceCalls = v.tabSection(), v.ServiceCallSection(v.MeetingID)
+	v.section = v.tabSection()
+	v.serviceCalls = v.ServiceCallSection(v.MeetingID)
 	v.speakingNote = v.SpeakingNoteSection(v.MeetingID, v.SelectedItem().ID)
 	m := v.view
-	m.Now, m.Items = time.Time{}, make([]agenda.ItemRow, len(v.view.Items))
+	m.Now = time.Time{}
+	m.Items = make([]agenda.ItemRow, len(v.view.Items))
 	for i, row := range v.view.Items {
 		m.Items[i] = roundItemTimeAndProgress(row)
 	}
@@ -147,7 +150,9 @@ func (v *Page) SelectedItem() agenda.ItemRow {
 }
 
 func (v *Page) selectItem(id meeting.ItemID) {
-	v.tab, v.chosenItem, v.showsItem = TabAgenda, id, !v.isWiderThan(minSplitWidth)
+	v.tab = TabAgenda
+	v.chosenItem = id
+	v.showsItem = !v.isWiderThan(minSplitWidth)
 	v.scroll.ScrollToTop()
 	if id == v.view.CurrentItem && !v.showsItem {
 		v.chosenItem = ""

@@ -83,7 +83,10 @@ func TestConsoleButtonHasPrimaryStyleBeforeMeetingOpens(t *testing.T) {
 	}
 	for _, size := range []fyne.Size{screentest.TabletSize, screentest.PhoneSize} {
 		f := screentest.SignedInFake()
-		f.MeetingView.Phase, f.MeetingView.PhaseTranslationKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentationView{}, ""
+		f.MeetingView.Phase = meeting.Published
+		f.MeetingView.PhaseTranslationKey = "meetings.published"
+		f.MeetingView.Presenting = agenda.PresentationView{}
+		f.MeetingView.CurrentItem = ""
 		o := screentest.VietnameseOptions(1)
 		o.Consoles.LoadDesk = func(string) {}
 		s := screentest.New(t, f, o, size)
@@ -101,7 +104,8 @@ func TestConsoleButtonHasPrimaryStyleBeforeMeetingOpens(t *testing.T) {
 
 func TestAgendaShowsBreakEndTime(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.MeetingView.Phase, f.MeetingView.PhaseTranslationKey = meeting.Paused, "meetings.paused"
+	f.MeetingView.Phase = meeting.Paused
+	f.MeetingView.PhaseTranslationKey = "meetings.paused"
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	if !s.ShowsText(i18n.T("meetings.paused")) {

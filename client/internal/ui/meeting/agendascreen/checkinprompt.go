@@ -13,7 +13,9 @@ import (
 // AddCheckInPrompt registers a prompt that asks the user to check in, while pending returns the ID of a meeting.
 func (a *Area) AddCheckInPrompt(pending func() string) {
 	shell.AddPrompt(a.Shell, pending, func(meetingID string, postpone func()) fyne.CanvasObject {
-		checkIn, title, label := func() { a.sendCheckIn(meetingID) }, i18n.T("attendance.not_yet_me"), i18n.T(string(stepCheckIn))
+		checkIn := func() { a.sendCheckIn(meetingID) }
+		title := i18n.T("attendance.not_yet_me")
+		label := i18n.T(string(stepCheckIn))
 		return widget.NewPanel(widget.Column(10,
 			widget.NewText(title, widget.StyleStrong),
 			widget.NewWrappingRow(theme.Gap, widget.NewButton(label, widget.ButtonFilled, checkIn), widget.NewButton(i18n.T("alone.later"), widget.ButtonPlain, postpone)),
@@ -22,8 +24,10 @@ func (a *Area) AddCheckInPrompt(pending func() string) {
 }
 
 func (a *Area) sendCheckIn(meetingID string) {
-	m, err := a.Agenda.Meeting(meetingID), a.RollCall.CheckIn(meetingID)
-	if a.Shell.ShowCommandResult(err); err == nil {
+	m := a.Agenda.Meeting(meetingID)
+	err := a.RollCall.CheckIn(meetingID)
+	a.Shell.ShowCommandResult(err)
+	if err == nil {
 		a.Shell.ShowSent(m.Status, "attendance.noted", datefmt.Time(m.Now.Local()))
 	}
 }

@@ -113,7 +113,8 @@ func (v *Page) deskStep() pane.Step {
 		return v.proceedingsStep("desk.step_record", "")
 	default:
 		step := v.desk.NextStep()
-		if t, ok := v.desk.tabs[TabDocuments].(stepProvider); ok && m.Phase == meeting.Published && (step.Run != nil || v.tab == TabDocuments) {
+		t, ok := v.desk.tabs[TabDocuments].(stepProvider)
+		if ok && m.Phase == meeting.Published && (step.Run != nil || v.tab == TabDocuments) {
 			if signing := t.NextStep(); signing.Run != nil || signing.Missing != "" && v.tab == TabDocuments {
 				return signing // issuing the invitation also sends it
 			}
@@ -163,7 +164,8 @@ func (v *Page) proceedingsStep(labelKey, missing string) pane.Step {
 func (v *Page) deskActions(step pane.Step) (out []fyne.CanvasObject) {
 	if step.Missing != "" && (step.Run == nil || !v.Shell.IsCompact()) {
 		style := widget.StyleSecondary
-		style.MaxLines, style.Align = 2, fyne.TextAlignTrailing
+		style.MaxLines = 2
+		style.Align = fyne.TextAlignTrailing
 		out = append(out, widget.NewText(step.Missing, style))
 	}
 	if step.Run != nil {
@@ -193,7 +195,8 @@ func (v *Page) addDeskTitle(h *widget.PageHeader) {
 	if v.view.Phase == meeting.Open {
 		kind = widget.ChipPositive
 	}
-	h.Subtitle, h.Context = "", i18n.Join(" › ", i18n.T("meetings.title"), v.view.BodyName)
+	h.Subtitle = ""
+	h.Context = i18n.Join(" › ", i18n.T("meetings.title"), v.view.BodyName)
 	h.Chip = widget.NewChip(i18n.T(v.view.PhaseTranslationKey), kind)
 }
 

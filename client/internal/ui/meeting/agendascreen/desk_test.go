@@ -30,7 +30,8 @@ var deskSize = fyne.NewSize(1366, 768)
 
 // deskCase shows the meeting's page to its secretary, with the real desk on a fake of its own.
 func deskCase(name string, view func() desk.MeetingEditorView, tab Tab) (screentest.Case, *desktest.Fake) {
-	d, o := desktest.NewFake(view()), screentest.VietnameseOptions(1)
+	d := desktest.NewFake(view())
+	o := screentest.VietnameseOptions(1)
 	d.InvitationEmails = desktest.SampleInvitations()
 	o.Preferences.Mouse = true
 	o.Consoles.MeetingDesk = func(id string, _ fyne.Window, nav shell.NavigationCallbacks, show func(pane.Tab), _ func() bool) shell.MeetingDesk {
@@ -44,8 +45,10 @@ func deskCase(name string, view func() desk.MeetingEditorView, tab Tab) (screent
 	}
 	fake := func() *screentest.Fake {
 		f := screentest.SignedInFake()
-		f.MeetingView, f.MeetingsView.AutoOpenID = d.View.MeetingView, ""
-		f.MeetingView.BodyName, f.MeetingView.ParticipantCount = "Ủy ban nhân dân thành phố", 5
+		f.MeetingView = d.View.MeetingView
+		f.MeetingsView.AutoOpenID = ""
+		f.MeetingView.BodyName = "Ủy ban nhân dân thành phố"
+		f.MeetingView.ParticipantCount = 5
 		return f
 	}
 	return screentest.Case{Name: name, Fake: fake, Options: o, Size: deskSize, Setup: func(s *screentest.Harness) {
@@ -76,13 +79,15 @@ func TestSecretaryAlwaysHasOneNextStep(t *testing.T) {
 		tab   Tab
 	}{{meeting.Draft, "desk.step_send", TabInvitation}, {meeting.Published, "attendance.title", TabProceedings}, {meeting.Open, "desk.step_record", TabProceedings}} {
 		page := s.TopView().(*Page)
-		s.Fake.MeetingView.Phase, d.View.Phase = step.phase, step.phase
+		s.Fake.MeetingView.Phase = step.phase
+		d.View.Phase = step.phase
 		page.ShowTab(TabAgenda)
 		filled := slices.DeleteFunc(screentest.FindAll[*widget.Button](s), func(b *widget.Button) bool { return b.Kind() != widget.ButtonFilled })
 		if len(filled) != 1 || filled[0].Label() != i18n.T("desk.next_step", i18n.T(step.key)) {
 			t.Fatalf("%s: %d filled buttons, want only %q", step.phase, len(filled), i18n.T(step.key))
 		}
-		if filled[0].OnTapped(); page.Tab() != step.tab {
+		filled[0].OnTapped()
+		if page.Tab() != step.tab {
 			t.Errorf("%s: the step leads to the tab %q", step.phase, page.Tab())
 		}
 	}
@@ -93,7 +98,8 @@ func TestFormerSecretaryLosesTheDesk(t *testing.T) {
 	s := screentest.New(t, c.Fake(), c.Options, c.Size)
 	c.Setup(s)
 	s.Fake.MeetingView.IsSecretary = false
-	if s.Update(); s.TopView().(*Page).Tab() != TabAgenda || s.ShowsText(i18n.T("desk.tab_dossier")) {
+	s.Update()
+	if s.TopView().(*Page).Tab() != TabAgenda || s.ShowsText(i18n.T("desk.tab_dossier")) {
 		t.Error("the secretary's tabs are still shown")
 	}
 }
@@ -113,7 +119,8 @@ func TestClickOnTabLeavesNoFocusOnAnUnrelatedControl(t *testing.T) {
 func TestOnlyAnAuditorIsLedFromADocumentToWhoOpenedIt(t *testing.T) {
 	for role, want := range map[roster.Role]bool{roster.Auditor: true, roster.Secretary: false} {
 		c, d := deskCase("", desktest.PublishedMeetingView, TabAgenda)
-		d.MeetingList.Me.IsAdmin, d.MeetingList.Me.Roles = false, roster.RoleList(role)
+		d.MeetingList.Me.IsAdmin = false
+		d.MeetingList.Me.Roles = roster.RoleList(role)
 		d.View.Items[0].Documents[0].Hash = "5e1f"
 		s := screentest.New(t, c.Fake(), c.Options, c.Size)
 		c.Setup(s)
@@ -125,7 +132,8 @@ func TestOnlyAnAuditorIsLedFromADocumentToWhoOpenedIt(t *testing.T) {
 		} else if !want {
 			continue
 		}
-		if menu[at].Run(); d.RequestsTo(protocol.ReadAuditLog)[0].Query("text") != doc.Hash {
+		menu[at].Run()
+		if d.RequestsTo(protocol.ReadAuditLog)[0].Query("text") != doc.Hash {
 			t.Errorf("the log is not limited to the file %q", doc.Hash)
 		}
 	}

@@ -64,7 +64,8 @@ func (v *Page) menu() (out []widget.MenuItem) {
 	for _, t := range v.tabs() {
 		add(v.Shell.IsCompact() && t.id != v.tab, t.icon, step(t.labelKey), func(string) { v.ShowTab(t.id) })
 	}
-	m, calls := v.view, v.Requests.AssistanceRequests(v.MeetingID)
+	m := v.view
+	calls := v.Requests.AssistanceRequests(v.MeetingID)
 	add(m.Status.TotalDocuments > 0, icons.Search, "search.title", v.OpenSearch)
 	add(canAnswerInvitation(m) && m.Invitation.NeedsAnswer(), icons.Calendar, stepAnswer, v.OpenInvitationReply)
 	add(canAnswerInvitation(m) && !m.Invitation.NeedsAnswer(), icons.Calendar, "rsvp.change", v.OpenInvitationReply)
@@ -159,7 +160,8 @@ func (v *Page) buildBars() (header, footer fyne.CanvasObject) {
 	}
 	switch {
 	case v.desk != nil && v.isWiderThan(pane.MinWidthForSidebar):
-		h.Actions, h.OneLineTitle = buttons, true
+		h.Actions = buttons
+		h.OneLineTitle = true
 	case v.isWiderThan(minWidthBesideButtons + reserved):
 		h.Actions = []fyne.CanvasObject{container.New(minWidthLayout(reserved), widget.Row(8, -1, buttons...))}
 	case len(buttons) > 0:
@@ -167,7 +169,8 @@ func (v *Page) buildBars() (header, footer fyne.CanvasObject) {
 		isMeetingDay := agenda.IsSittingInProgress(v.view.Phase) || v.view.CheckIn.NeedsCheckIn()
 		if len(buttons) == 1 && isMeetingDay && v.isWiderThan(minWidthForTwoButtons) {
 			// The other button may come at any time, and must not move this one.
-			if buttons = append(buttons, widget.Column(0)); nextStep(v.view) != stepNone {
+			buttons = append(buttons, widget.Column(0))
+			if nextStep(v.view) != stepNone {
 				slices.Reverse(buttons)
 			}
 		}

@@ -20,7 +20,9 @@ import (
 
 // buildItem returns the details of the selected item. What changes during the debate comes last, so that it moves nothing.
 func (v *Page) buildItem() fyne.CanvasObject {
-	i, m, padding := v.SelectedItem(), v.view, float32(24)
+	i := v.SelectedItem()
+	m := v.view
+	padding := float32(24)
 	if v.Shell.IsCompact() {
 		padding = 16
 	}
@@ -86,7 +88,8 @@ func (v *Page) buildDocuments(i agenda.ItemRow) []fyne.CanvasObject {
 	if v.isWiderThan(minLargeCoverWidth) {
 		size = fyne.NewSize(186, 222)
 	}
-	tiles, tileSize := widget.NewWrappingRow(20), &fyne.Size{Width: theme.Scaled(size.Width)}
+	tiles := widget.NewWrappingRow(20)
+	tileSize := &fyne.Size{Width: theme.Scaled(size.Width)}
 	out := []fyne.CanvasObject{tiles}
 	for n, d := range i.Documents {
 		open := func() { v.OpenDocument(v.MeetingID, d) }
@@ -128,7 +131,8 @@ func (v *Page) documentCaption(d agenda.DocumentRow) fyne.CanvasObject {
 
 // itemTimeLeft describes how much of the item's planned time is left, or how long it has run if there is no plan.
 func itemTimeLeft(item agenda.ItemRow) string {
-	used, planned := int(item.UsedTime/time.Minute), int(item.PlannedTime/time.Minute)
+	used := int(item.UsedTime / time.Minute)
+	planned := int(item.PlannedTime / time.Minute)
 	switch {
 	case planned == 0:
 		return i18n.T("overview.used", used)
@@ -144,7 +148,9 @@ func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
 		Title: display.TruncateForPreview(v.Question), ShowChevron: true}
 	switch {
 	case v.IsUndecided:
-		data.Title, data.ShowChevron, onTap = i18n.Join(": ", i18n.T("vote.title"), data.Title), false, nil
+		data.Title = i18n.Join(": ", i18n.T("vote.title"), data.Title)
+		data.ShowChevron = false
+		onTap = nil
 	case v.ResultAnnounced:
 		data.Subtitle = v.ResultText.Render(i18n.T)
 	case v.IsUnsent:

@@ -60,7 +60,10 @@ func (l *itemList) forgetCards() {
 }
 
 // reveal scrolls to an item at the next layout.
-func (l *itemList) reveal(id meeting.ItemID) { l.anchor, l.isRevealing = id, true }
+func (l *itemList) reveal(id meeting.ItemID) {
+	l.anchor = id
+	l.isRevealing = true
+}
 
 // keepPosition makes the first visible row stay where it is, whatever changes above it.
 func (l *itemList) keepPosition(items []agenda.ItemRow) {
@@ -73,7 +76,8 @@ func (l *itemList) keepPosition(items []agenda.ItemRow) {
 			continue
 		}
 		if y := row.card.Position().Y - l.scroll.Offset.Y; y >= 0 && (l.anchor == "" || y < l.anchorY) {
-			l.anchor, l.anchorY = i.ID, y
+			l.anchor = i.ID
+			l.anchorY = y
 		}
 	}
 }
@@ -93,11 +97,13 @@ func (l *itemList) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 		end := l.scroll.Content.MinSize().Height - size.Height
 		l.scroll.ScrollToOffset(fyne.NewPos(0, max(min(row.card.Position().Y-l.anchorY, end), 0)))
 	}
-	l.anchor, l.isRevealing = "", false
+	l.anchor = ""
+	l.isRevealing = false
 }
 
 func (v *Page) buildList() fyne.CanvasObject {
-	m, l := v.view, v.list
+	m := v.view
+	l := v.list
 	l.keepPosition(m.Items)
 	var objects []fyne.CanvasObject
 	addLine := func(text string) {
@@ -106,7 +112,9 @@ func (v *Page) buildList() fyne.CanvasObject {
 	if v.Shell.IsCompact() {
 		addLine(scheduleText(m))
 	}
-	rows, starts, selected := make(map[meeting.ItemID]listRow, len(m.Items)), plannedStarts(m), v.SelectedItem().ID
+	rows := make(map[meeting.ItemID]listRow, len(m.Items))
+	starts := plannedStarts(m)
+	selected := v.SelectedItem().ID
 	for n, i := range m.Items {
 		row := l.rows[i.ID]
 		model := newRowModel(i, starts[n], i.ID == selected)
@@ -114,7 +122,8 @@ func (v *Page) buildList() fyne.CanvasObject {
 		if model != row.model {
 			row = listRow{model, model.build(func() { v.selectItem(i.ID) })}
 		}
-		rows[i.ID], objects = row, append(objects, row.card)
+		rows[i.ID] = row
+		objects = append(objects, row.card)
 		if i.ID == v.openingItem && i.CanReadDocuments && !v.isWiderThan(minSplitWidth) {
 			objects = append(objects, v.buildDocumentLinks(i)...)
 		}
@@ -148,11 +157,14 @@ func newRowModel(i agenda.ItemRow, start time.Time, isSelected bool) rowModel {
 	}
 	switch {
 	case slices.ContainsFunc(i.Votes, func(v agenda.ItemVote) bool { return v.NeedsOpinion }):
-		m.chipKey, m.chipKind = "vote.ahead.waits", widget.ChipWaiting
+		m.chipKey = "vote.ahead.waits"
+		m.chipKind = widget.ChipWaiting
 	case i.NotYetSeenByUser:
-		m.chipKey, m.chipKind = "reading_list.new", widget.ChipAccent
+		m.chipKey = "reading_list.new"
+		m.chipKind = widget.ChipAccent
 	case slices.ContainsFunc(i.Documents, agenda.DocumentRow.HasUnreadVersion):
-		m.chipKey, m.chipKind = "reading_list.version", widget.ChipAccent
+		m.chipKey = "reading_list.version"
+		m.chipKind = widget.ChipAccent
 	}
 	return m
 }
@@ -186,7 +198,8 @@ func itemSummary(i agenda.ItemRow) string {
 // plannedStarts returns the planned start of each item. It is zero for an item that will not be taken, and for all that
 // follow an item of unknown length.
 func plannedStarts(m agenda.MeetingView) []time.Time {
-	out, next := make([]time.Time, len(m.Items)), m.Starts
+	out := make([]time.Time, len(m.Items))
+	next := m.Starts
 	if next.IsZero() || m.HasSeveralSittings {
 		return out
 	}

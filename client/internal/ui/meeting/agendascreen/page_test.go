@@ -21,7 +21,8 @@ import (
 
 func TestNextStep(t *testing.T) {
 	type view = agenda.MeetingView
-	invited, arrived := agenda.InvitationStatus{CanAnswer: true}, agenda.CheckInStatus{CanCheckIn: true}
+	invited := agenda.InvitationStatus{CanAnswer: true}
+	arrived := agenda.CheckInStatus{CanCheckIn: true}
 	answered := agenda.InvitationStatus{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Coming}}
 	shown := screentest.SamplePresentingView()
 	for name, c := range map[string]struct {
@@ -80,7 +81,8 @@ func TestPresentedPageHasAButtonBeforeCheckIn(t *testing.T) {
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), size)
 		s.OpenAgenda("m")
 		page := s.TopView()
-		if s.Tap(i18n.T(string(stepFollow))); s.TopView() == page {
+		s.Tap(i18n.T(string(stepFollow)))
+		if s.TopView() == page {
 			t.Errorf("%v: the reader did not open", size)
 		}
 	}
@@ -113,7 +115,10 @@ func TestCurrentItemIsVisibleAndStaysInPlace(t *testing.T) {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			f := fakeWithLongAgenda()
 			m := &f.MeetingView
-			m.Items[29].IsCurrent, m.CurrentItem, m.IsChair, m.IsSecretary = true, "i29", false, false
+			m.Items[29].IsCurrent = true
+			m.CurrentItem = "i29"
+			m.IsChair = false
+			m.IsSecretary = false
 			s := screentest.New(t, f, screentest.VietnameseOptions(1), size)
 			s.OpenAgenda("m")
 			list := s.TopView().(*Page).list
@@ -123,8 +128,11 @@ func TestCurrentItemIsVisibleAndStaysInPlace(t *testing.T) {
 				t.Fatalf("the current item is at %v in a list of %v", y, list.scroll.Size())
 			}
 
-			m.Items[29].IsCurrent, m.Items[30].IsCurrent, m.CurrentItem = false, true, "i30"
-			m.Items, m.Presenting = m.Items[2:], agenda.PresentationView{}
+			m.Items[29].IsCurrent = false
+			m.Items[30].IsCurrent = true
+			m.CurrentItem = "i30"
+			m.Items = m.Items[2:]
+			m.Presenting = agenda.PresentationView{}
 			s.Update()
 			if moved := topOf(list.rows["i29"].card) - top; max(moved, -moved) > 0.5 {
 				t.Errorf("an update moved the list by %v", moved)
@@ -155,14 +163,17 @@ func TestOpenItemReturnsToThePageAndBackToTheList(t *testing.T) {
 	s.OpenAgenda("m")
 	page := s.TopView().(*Page)
 	s.OpenReader("m")
-	if areaUnderTest(s).OpenItem("m", "i3"); s.TopView() != page || !s.ShowsText(i18n.T("agenda.item", "2a")) {
+	areaUnderTest(s).OpenItem("m", "i3")
+	if s.TopView() != page || !s.ShowsText(i18n.T("agenda.item", "2a")) {
 		t.Fatal("the item is not shown on the open page")
 	}
 	s.GoBack()
-	if s.TapInMenu(i18n.T("ink.my_notes")); !s.ShowsText(i18n.T("library.no_notes")) {
+	s.TapInMenu(i18n.T("ink.my_notes"))
+	if !s.ShowsText(i18n.T("library.no_notes")) {
 		t.Error("the notes are not shown")
 	}
-	if s.GoBack(); s.TopView() != page || page.Tab() != TabAgenda {
+	s.GoBack()
+	if s.TopView() != page || page.Tab() != TabAgenda {
 		t.Error("Back does not return to the list")
 	}
 }

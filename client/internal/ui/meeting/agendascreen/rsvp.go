@@ -34,7 +34,8 @@ func (a *Area) buildReplyButtons(meetingID string, invitation agenda.InvitationS
 	button := func(reply meeting.RSVPReply, kind widget.ButtonKind) fyne.CanvasObject {
 		label, _ := display.InvitationReplyLabel(reply)
 		return widget.NewButton(label, kind, func() {
-			if closeDialog(); reply == meeting.Coming {
+			closeDialog()
+			if reply == meeting.Coming {
 				a.Shell.ShowCommandResult(a.sendInvitationReply(meetingID, meeting.GiveRSVP{Reply: reply}))
 			} else {
 				a.openAbsenceForm(meetingID, reply)
@@ -51,7 +52,8 @@ func (a *Area) buildReplyButtons(meetingID string, invitation agenda.InvitationS
 
 // invitationHelp returns the earlier date, if any, and the user's reply or why one is needed now.
 func invitationHelp(m agenda.MeetingView) string {
-	moved, help := m.Rescheduled, invitationReplyText(m.Invitation)
+	moved := m.Rescheduled
+	help := invitationReplyText(m.Invitation)
 	if help == "" && !m.Starts.IsZero() && !moved.Starts.IsZero() && !moved.Starts.Equal(m.Starts) {
 		help = i18n.T("schedule.answer_again")
 	} else if m.Invitation.Reminded {
@@ -91,12 +93,15 @@ func (a *Area) sendInvitationReply(meetingID string, reply meeting.GiveRSVP) err
 // openAbsenceForm asks for the reason of an absence, or for the stand-in.
 func (a *Area) openAbsenceForm(meetingID string, reply meeting.RSVPReply) {
 	field := func(key string) *input.TextField { return input.NewTextField(i18n.T(key), "") }
-	name, position, reason := field("rsvp.stand_in_name"), field("rsvp.stand_in_position"), field("rsvp.reason")
+	name := field("rsvp.stand_in_name")
+	position := field("rsvp.stand_in_position")
+	reason := field("rsvp.reason")
 	draft := pane.NewDraft(a.Shell.Drafts, "answer/"+meetingID+"/"+string(reply), name, position, reason)
 	required := reason
 	var objects []fyne.CanvasObject
 	if reply == meeting.SendsSubstitute {
-		required, objects = name, []fyne.CanvasObject{name, position, widget.NewText(i18n.T("rsvp.stand_in_help"), widget.StyleSecondary)}
+		required = name
+		objects = []fyne.CanvasObject{name, position, widget.NewText(i18n.T("rsvp.stand_in_help"), widget.StyleSecondary)}
 		reason.SetLabel(i18n.T("rsvp.reason_if_any"))
 	}
 	submit := func() bool {

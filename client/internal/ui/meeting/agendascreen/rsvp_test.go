@@ -17,9 +17,11 @@ import (
 // fakeWithInvitation returns a fake whose user is invited to a published meeting.
 func fakeWithInvitation(i agenda.InvitationStatus) *screentest.Fake {
 	f := screentest.SignedInFake()
-	f.MeetingsView.Running, f.MeetingsView.AutoOpenID = nil, ""
+	f.MeetingsView.Running = nil
+	f.MeetingsView.AutoOpenID = ""
 	f.MeetingsView.Upcoming[0].Invitation = i
-	f.MeetingView.Phase, f.MeetingView.Invitation = meeting.Published, i
+	f.MeetingView.Phase = meeting.Published
+	f.MeetingView.Invitation = i
 	f.MeetingView.IsChair = false
 	return f
 }
@@ -89,7 +91,8 @@ func TestAgendaShowsInvitationReply(t *testing.T) {
 	if canAnswerInvitation(f.MeetingView) || s.ShowsText(i18n.T("rsvp.title")) {
 		t.Error("a reply is requested during the sitting")
 	}
-	f.MeetingView.Phase, f.MeetingView.Invitation = meeting.Published, agenda.InvitationStatus{}
+	f.MeetingView.Phase = meeting.Published
+	f.MeetingView.Invitation = agenda.InvitationStatus{}
 	s.Update()
 	if s.ShowsText(i18n.T("rsvp.title")) {
 		t.Error("a user who is not invited is asked to reply")
@@ -123,9 +126,14 @@ func fakeWithRescheduledMeeting() *screentest.Fake {
 
 func fakeWithCancelledMeeting() *screentest.Fake {
 	f := screentest.FakeBeforeMeeting(agenda.InvitationStatus{})()
-	m, row := &f.MeetingView, &f.MeetingsView.Upcoming[0]
-	m.Phase, m.PhaseTranslationKey, m.CancellationReason = meeting.Closed, "meetings.cancelled", "Tập trung ứng phó bão số 9"
-	row.Phase, row.PhaseKey, row.CancellationReason = m.Phase, m.PhaseTranslationKey, m.CancellationReason
+	m := &f.MeetingView
+	row := &f.MeetingsView.Upcoming[0]
+	m.Phase = meeting.Closed
+	m.PhaseTranslationKey = "meetings.cancelled"
+	m.CancellationReason = "Tập trung ứng phó bão số 9"
+	row.Phase = m.Phase
+	row.PhaseKey = m.PhaseTranslationKey
+	row.CancellationReason = m.CancellationReason
 	return f
 }
 
@@ -147,7 +155,8 @@ func TestLockClosesTheReplyForm(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	chooseReply(s, "rsvp.absent")
 	s.Fake.CurrentSignInStage = device.StageLocked
-	if s.Update(); s.DialogFields() != nil {
+	s.Update()
+	if s.DialogFields() != nil {
 		t.Error("the form is shown over the lock screen")
 	}
 }

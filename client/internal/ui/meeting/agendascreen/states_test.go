@@ -21,7 +21,8 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 // screenCases returns the screen states that the tests render and compare with golden files.
 func screenCases() []screentest.Case {
 	toMeeting := func(s *screentest.Harness) { s.Pop(); s.OpenAgenda("m") }
-	unsaid, gone := agenda.InvitationStatus{CanAnswer: true, Reminded: true}, agenda.InvitationStatus{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.SendsSubstitute, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác"}}
+	unsaid := agenda.InvitationStatus{CanAnswer: true, Reminded: true}
+	gone := agenda.InvitationStatus{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.SendsSubstitute, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác"}}
 	return []screentest.Case{
 		{"agenda-news-vi", screentest.FakeWithNewDocuments, screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
 		{"agenda-invited-vi", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
@@ -56,7 +57,10 @@ func screenCases() []screentest.Case {
 		{"agenda-phone-vi-200", screentest.SignedInFake, screentest.VietnameseOptions(2), screentest.PhoneSize, toMeeting},
 		{"agenda-before-vi", func() *screentest.Fake {
 			f := screentest.SignedInFake()
-			f.MeetingView.Phase, f.MeetingView.PhaseTranslationKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentationView{}, ""
+			f.MeetingView.Phase = meeting.Published
+			f.MeetingView.PhaseTranslationKey = "meetings.published"
+			f.MeetingView.Presenting = agenda.PresentationView{}
+			f.MeetingView.CurrentItem = ""
 			return f
 		}, screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
 		{"agenda-contrast-vi-dark", screentest.SignedInFake, shell.Options{Preferences: shell.Preferences{Mode: theme.Dark, Scale: 1, Contrast: true}}, screentest.TabletSize, toMeeting},

@@ -65,7 +65,8 @@ func (v *Page) Tab() Tab { return v.tab }
 func (v *Page) ShowTab(id Tab) {
 	for _, t := range slices.Concat(deskTabs, []tabInfo{notesTab}) { // the user's role may not be known yet
 		if t.id == id {
-			v.tab, v.showsItem = id, false
+			v.tab = id
+			v.showsItem = false
 			v.scroll.ScrollToTop()
 			v.Shell.Refresh()
 			v.Shell.ScheduleUpdate() // for the address
@@ -78,7 +79,8 @@ func (v *Page) addTabs(h *widget.PageHeader) {
 	var labels []string
 	tabs := v.tabs()
 	for i, t := range tabs {
-		if labels = append(labels, i18n.T(t.labelKey)); t.id == v.tab {
+		labels = append(labels, i18n.T(t.labelKey))
+		if t.id == v.tab {
 			h.SelectedTab = i
 		}
 		if t.id == TabPeople && v.desk != nil {
@@ -86,7 +88,9 @@ func (v *Page) addTabs(h *widget.PageHeader) {
 		}
 	}
 	if !v.Shell.IsCompact() {
-		h.Subtitle, h.Tabs, h.OnTab = scheduleText(v.view), labels, func(i int) { v.onTabPressed(tabs[i].id) }
+		h.Subtitle = scheduleText(v.view)
+		h.Tabs = labels
+		h.OnTab = func(i int) { v.onTabPressed(tabs[i].id) }
 		v.addDeskTitle(h)
 	} else if v.tab != TabAgenda {
 		h.Title = labels[h.SelectedTab]
@@ -110,7 +114,9 @@ func (v *Page) tabSection() display.Section {
 }
 
 func (v *Page) peopleTab() display.Section {
-	m, people, quorum := v.view, v.PeopleSection(v.MeetingID), ""
+	m := v.view
+	people := v.PeopleSection(v.MeetingID)
+	quorum := ""
 	seesRollCall := (m.IsSecretary || m.IsChair) && m.Phase != meeting.Draft
 	if seesRollCall {
 		q := v.RollCall.Attendance(v.MeetingID).Quorum

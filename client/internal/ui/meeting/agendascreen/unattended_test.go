@@ -16,7 +16,8 @@ func TestAbsentChairPrompt(t *testing.T) {
 	a := chair.ChairAbsence{Meeting: "m", MeetingTitle: "Phiên họp thường kỳ tháng 11", ItemNumber: "2", ChairName: "Nguyễn Văn Minh", Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
 	f.ChairAbsenceToReturn = a
 	o := screentest.VietnameseOptions(1)
-	o.Consoles, o.PickFiles = shell.ConsoleConstructors{}, nil
+	o.Consoles = shell.ConsoleConstructors{}
+	o.PickFiles = nil
 	s := screentest.New(t, f, o, screentest.TabletSize)
 	s.AssertScreenshot("alone-tablet")
 	s.OpenSettings()

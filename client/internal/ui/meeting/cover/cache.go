@@ -71,14 +71,16 @@ func (c *Cache) New(meetingID string, d agenda.DocumentRow, size fyne.Size, onTa
 func (c *Cache) NewWithCaption(meetingID string, d agenda.DocumentRow, size fyne.Size, caption fyne.CanvasObject, onTap func()) fyne.CanvasObject {
 	v := newView(d, size, onTap)
 	if caption != nil {
-		v.title, v.caption = "", widget.WithPadding(0, 4, caption) // a screen reader reads the caption
+		v.title = ""
+		v.caption = widget.WithPadding(0, 4, caption) // a screen reader reads the caption
 	}
 	if d.Handling.IsConfidential() || d.WithheldCode != "" || d.IsErased || !c.source.HasCover(meetingID, d.Item, d.Hash) {
 		return v
 	}
 	x, y := c.canvas.PixelCoordinateForPosition(fyne.NewPos(theme.Scaled(size.Width)-2*inset, theme.Scaled(size.Height)-2*inset))
 	e := c.use(key{meetingID, d.Hash, d.Item, d.ID, image.Pt(max(x, 1), max(y, 1))})
-	e.view, v.picture = v, e.picture
+	e.view = v
+	v.picture = e.picture
 	return v
 }
 
@@ -129,7 +131,8 @@ func (e *entry) drop() {
 
 func (c *Cache) load(e *entry) {
 	ctx, cancel := context.WithCancel(context.Background())
-	e.cancel, e.failedAt = cancel, time.Time{}
+	e.cancel = cancel
+	e.failedAt = time.Time{}
 	go func() {
 		img, err := c.fetch(ctx, e.key)
 		if ctx.Err() != nil {

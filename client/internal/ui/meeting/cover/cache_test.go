@@ -43,7 +43,8 @@ func show(c *Cache, d agenda.DocumentRow) *view {
 func TestProtectedDocumentsAreNeverLoaded(t *testing.T) {
 	c, _ := newTestCache(t, &fakeSource{})
 	for _, d := range []agenda.DocumentRow{{Handling: meeting.Handling{Watermark: true}}, {WithheldCode: "recalled"}, {IsErased: true}} {
-		if show(c, d); len(c.entries) > 0 {
+		show(c, d)
+		if len(c.entries) > 0 {
 			t.Fatalf("%+v is loaded", d)
 		}
 	}
@@ -55,10 +56,12 @@ func TestImageIsDroppedWithAccessOrOnClear(t *testing.T) {
 	for _, drop := range []func(){c.Clear, func() { source.isGone = true; c.Update() }} {
 		v := show(c, agenda.DocumentRow{})
 		size := v.MinSize()
-		if deliver(); v.picture.Image == nil || v.MinSize() != size {
+		deliver()
+		if v.picture.Image == nil || v.MinSize() != size {
 			t.Fatal("the image is missing or has changed the size")
 		}
-		if drop(); v.picture.Image != nil || len(c.entries) > 0 {
+		drop()
+		if v.picture.Image != nil || len(c.entries) > 0 {
 			t.Error("the image remains")
 		}
 	}
@@ -69,9 +72,11 @@ func TestFailedLoadIsRetried(t *testing.T) {
 	c, deliver := newTestCache(t, source)
 	v := show(c, agenda.DocumentRow{})
 	deliver()
-	source.err, c.entries[0].failedAt = nil, c.entries[0].failedAt.Add(-2*retryDelay)
+	source.err = nil
+	c.entries[0].failedAt = c.entries[0].failedAt.Add(-2 * retryDelay)
 	c.Update()
-	if deliver(); v.picture.Image == nil {
+	deliver()
+	if v.picture.Image == nil {
 		t.Error("the image is missing")
 	}
 }

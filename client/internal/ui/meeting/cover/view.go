@@ -44,11 +44,14 @@ func (v *view) Describe() a11y.Description {
 
 // CreateRenderer implements fyne.Widget.
 func (v *view) CreateRenderer() fyne.WidgetRenderer {
-	frame, ring, icon := render.NewRect(), render.NewRect(), widget.NewIcon(v.placeholder, theme.SecondaryTextColor, 32)
+	frame := render.NewRect()
+	ring := render.NewRect()
+	icon := widget.NewIcon(v.placeholder, theme.SecondaryTextColor, 32)
 	pageSize := func() fyne.Size { return fyne.NewSize(theme.Scaled(v.size.Width), theme.Scaled(v.size.Height)) }
 	minSize := func() fyne.Size { return pageSize().AddWidthHeight(0, widget.HeightFor(v.caption, pageSize().Width)) }
 	layout := func(fyne.Size) {
-		size, side := pageSize(), icon.MinSize().Width
+		size := pageSize()
+		side := icon.MinSize().Width
 		render.Place(frame, 0, 0, size.Width, size.Height)
 		render.Place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
 		render.Place(v.picture, inset, inset, size.Width-2*inset, size.Height-2*inset)
@@ -57,7 +60,8 @@ func (v *view) CreateRenderer() fyne.WidgetRenderer {
 	}
 	refresh := func() {
 		render.StyleRect(frame, theme.CardBackground, theme.SeparatorColor, 1, cornerRadius)
-		icon.Hidden, v.picture.Hidden = v.picture.Image != nil, v.picture.Image == nil
+		icon.Hidden = v.picture.Image != nil
+		v.picture.Hidden = v.picture.Image == nil
 		v.PaintFocusRing(ring, cornerRadius)
 	}
 	return render.NewRenderer(v, layout, minSize, refresh, frame, icon, v.picture, ring, v.caption)

@@ -21,7 +21,8 @@ func (t *tab) openArchiveForm() {
 	t.isCreating = true
 	pane.Fetch(t.Shell.Host, protocol.GetArchiveContents.At(t.request.Meeting), func(contents protocol.ArchiveContents, err error) {
 		t.isCreating = false
-		if t.Shell.ShowErrorToast(err); err == nil {
+		t.Shell.ShowErrorToast(err)
+		if err == nil {
 			t.showArchiveForm(contents)
 		}
 		t.Shell.Update()
@@ -31,7 +32,8 @@ func (t *tab) openArchiveForm() {
 
 // showArchiveForm asks for the facts that only the office knows. It proposes those of the last dossier, except its number.
 func (t *tab) showArchiveForm(contents protocol.ArchiveContents) {
-	f, last := form.New(t.Shell.ScreenHost(), "archive", t.request.Meeting), t.Exports.LastDossier()
+	f := form.New(t.Shell.ScreenHost(), "archive", t.request.Meeting)
+	last := t.Exports.LastDossier()
 	office := f.AddInput(i18n.T("export.office"), "", last.Office, true, protocol.MaxDossierCode)
 	number := f.AddInput(i18n.T("export.number"), "", cmp.Or(t.request.Dossier.Number, t.archive.Number), true, protocol.MaxDossierCode)
 	office.Field.SetHelp(i18n.T("common.example", "H26.12.34"))
@@ -52,7 +54,8 @@ func (t *tab) showArchiveForm(contents protocol.ArchiveContents) {
 	for i, d := range contents.Documents {
 		for _, typed := range t.request.Documents { // the server keeps them only after a finished export
 			if typed.Hash == d.Hash {
-				typed.Title, typed.Version = d.Title, d.Version
+				typed.Title = d.Title
+				typed.Version = d.Version
 				contents.Documents[i] = typed
 			}
 		}
@@ -82,7 +85,8 @@ func addDocumentFields(f *form.Form, documents []protocol.DossierDocument) (obje
 			objects = append(objects, widget.Divider(), widget.NewText(i18n.T("export.documents"), widget.StyleHeading),
 				widget.NewText(i18n.T("export.documents_help"), widget.StyleSecondary))
 		}
-		in, shownDate := &inputs[i], ""
+		in := &inputs[i]
+		shownDate := ""
 		if day, err := time.ParseInLocation(time.DateOnly, d.Date, time.Local); err == nil {
 			shownDate = form.FormatDate(day)
 		}

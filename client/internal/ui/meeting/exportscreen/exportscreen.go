@@ -107,8 +107,10 @@ func (v *page) Model() any {
 	}
 	if v.request.Meeting != "" {
 		m := v.Agenda.Meeting(v.request.Meeting)
-		v.model.Title, v.model.WasHeld = m.Title, m.Phase != meeting.Draft && m.Phase != meeting.Published && m.CancellationReason == ""
-		v.model.IsClosed, v.model.SittingCount = m.Phase == meeting.Closed && m.CancellationReason == "", m.SittingCount
+		v.model.Title = m.Title
+		v.model.WasHeld = m.Phase != meeting.Draft && m.Phase != meeting.Published && m.CancellationReason == ""
+		v.model.IsClosed = m.Phase == meeting.Closed && m.CancellationReason == ""
+		v.model.SittingCount = m.SittingCount
 		v.model.HasRestricted = slices.ContainsFunc(m.Items, func(i agenda.ItemRow) bool { return i.Restricted && i.CanReadDocuments })
 	}
 	return v.model
@@ -170,7 +172,8 @@ func (v *page) progress() fyne.CanvasObject {
 	if isSaved := e.State == protocol.ExportDone && v.Shell.Options.DownloadURL == nil; e.ID == "" || isSaved && len(e.Warnings) == 0 {
 		return nil // a toast reports a saved file
 	}
-	row, size := widget.NewProgressRow(icons.Download, e.Name), i18n.FormatFileSize(e.Bytes)
+	row := widget.NewProgressRow(icons.Download, e.Name)
+	size := i18n.FormatFileSize(e.Bytes)
 	if e.CanCancel {
 		row.OnCancel = v.Exports.CancelExport
 	}
@@ -218,11 +221,13 @@ func (v *page) start(kind protocol.ExportKind) {
 		v.Shell.ShowToast(i18n.T("export.cannot_save"))
 		return
 	}
-	v.request.Kind, v.isCreating = kind, true
+	v.request.Kind = kind
+	v.isCreating = true
 	v.Exports.CreateExport(v.request, func(export protocol.ExportStatus, err error) {
 		mainthread.DoAfterTap(func() {
 			v.isCreating = false
-			if v.Shell.ShowErrorToast(err); err == nil {
+			v.Shell.ShowErrorToast(err)
+			if err == nil {
 				v.save(export)
 			}
 			v.Shell.Update()

@@ -29,15 +29,18 @@ func withSaving(o shell.Options) shell.Options {
 
 func member() *screentest.Fake {
 	f := screentest.SignedInFake()
-	f.MeetingView.IsSecretary, f.MeetingView.Me.Roles = false, nil
+	f.MeetingView.IsSecretary = false
+	f.MeetingView.Me.Roles = nil
 	return f
 }
 
 func secretary(phase meeting.Phase) func() *screentest.Fake {
 	return func() *screentest.Fake {
 		f := screentest.SignedInFake()
-		f.MeetingView.IsSecretary, f.MeetingView.Phase = true, phase
-		f.MeetingView.Items[0].Restricted, f.MeetingView.Items[0].CanReadDocuments = true, true
+		f.MeetingView.IsSecretary = true
+		f.MeetingView.Phase = phase
+		f.MeetingView.Items[0].Restricted = true
+		f.MeetingView.Items[0].CanReadDocuments = true
 		return f
 	}
 }
@@ -68,7 +71,8 @@ func openTabWith(status protocol.ExportStatus) func(*screentest.Harness) {
 func withDueMinutes() *screentest.Fake {
 	f := secretary(meeting.Closed)()
 	f.MeetingView.PhaseTranslationKey = "meetings.closed"
-	f.Official.User, f.Official.State = "van", meeting.State{Phase: meeting.Closed, Sittings: make([]meeting.Sitting, 1),
+	f.Official.User = "van"
+	f.Official.State = meeting.State{Phase: meeting.Closed, Sittings: make([]meeting.Sitting, 1),
 		People: map[meeting.PersonID]meeting.Participant{"van": {Roles: []meeting.Role{meeting.Secretary}}}}
 	return f
 }
@@ -79,7 +83,8 @@ func TestScreens(t *testing.T) {
 	done := protocol.ExportStatus{ID: "e", Name: "SIP_H26.12.2026.07.VP.zip", State: protocol.ExportDone, Bytes: 5_200_000,
 		Warnings: []protocol.ExportWarning{{Code: protocol.WarningNotPDFA, What: "Báo cáo"}, {Code: protocol.WarningNotPDFA, What: "Tờ trình"}}}
 	failed := protocol.ExportStatus{ID: "e", Name: "du-lieu_2026-11-23.zip", State: protocol.ExportFailed, Percent: 60, Code: "device_disk_full"}
-	normal, phone := screentest.VietnameseOptions(1), fyne.NewSize(360, 740)
+	normal := screentest.VietnameseOptions(1)
+	phone := fyne.NewSize(360, 740)
 	cases := []screentest.Case{
 		{Name: "export-secretary", Fake: secretary(meeting.Published), Options: normal, Size: desktopSize, Setup: openTabWith(running)},
 		{Name: "export-archive", Fake: withDueMinutes, Options: screentest.DeskOptions(), Size: screentest.DeskSize, Setup: openTabWith(done)},
@@ -103,7 +108,9 @@ func TestMemberSavesAPackWithNotesAndCancels(t *testing.T) {
 	s.TapIcon(i18n.T("export.notes"))
 	s.Tap(i18n.T("export.save_pack"))
 	s.RunQueuedWork()
-	if got, want := s.Fake.LastExportRequest, (protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: "m", Notes: true}); !reflect.DeepEqual(got, want) {
+	got := s.Fake.LastExportRequest
+	want := (protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: "m", Notes: true})
+	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 	s.Fake.Export = exports.View{ExportStatus: running, CanCancel: true}
@@ -113,13 +120,15 @@ func TestMemberSavesAPackWithNotesAndCancels(t *testing.T) {
 }
 
 func TestBrowserDownloadsEverythingFromTheAccountMenu(t *testing.T) {
-	got, options := "", withSaving(screentest.VietnameseOptions(1))
+	got := ""
+	options := withSaving(screentest.VietnameseOptions(1))
 	options.DownloadURL = func(name, url string) { got = name + " from " + url }
 	s := screentest.New(t, member(), options, desktopSize)
 	s.Tap("Hòa") // the account menu
 	s.Tap(i18n.T("export.all"))
 	s.Tap(i18n.T("export.save_zip"))
-	if s.RunQueuedWork(); got != "data from /e" || s.Fake.LastExportRequest.Meeting != "" {
+	s.RunQueuedWork()
+	if got != "data from /e" || s.Fake.LastExportRequest.Meeting != "" {
 		t.Errorf("got %q for %+v", got, s.Fake.LastExportRequest)
 	}
 }
@@ -128,7 +137,8 @@ func TestOfficeExportRequestsTheWholeOffice(t *testing.T) {
 	s := screentest.New(t, member(), withSaving(screentest.VietnameseOptions(1)), desktopSize)
 	screentest.ScreensOf[*Area](s).OpenOffice()
 	s.Tap(i18n.T("export.save_zip"))
-	if s.RunQueuedWork(); !reflect.DeepEqual(s.Fake.LastExportRequest, protocol.ExportRequest{Kind: protocol.ExportOffice}) {
+	s.RunQueuedWork()
+	if !reflect.DeepEqual(s.Fake.LastExportRequest, protocol.ExportRequest{Kind: protocol.ExportOffice}) {
 		t.Errorf("got %+v", s.Fake.LastExportRequest)
 	}
 }
@@ -141,12 +151,14 @@ func TestNextStepArchivesOnceAndAgainAfterAnotherIssue(t *testing.T) {
 	next := i18n.T("desk.next_step", i18n.T("export.step_archive"))
 	s.Tap(next)
 	s.RunQueuedWork()
-	if s.Tap(i18n.T("export.save_archive")); f.LastExportRequest.Kind != "" {
+	s.Tap(i18n.T("export.save_archive"))
+	if f.LastExportRequest.Kind != "" {
 		t.Fatal("the number of the last dossier was used again")
 	}
 	number := screentest.FindAll[*input.TextField](s)[1]
 	number.SetText("07/VP")
-	if s.Tap(i18n.T("export.save_archive")); f.LastExportRequest.Kind != "" || !s.ShowsText(i18n.T("export.bad_code", protocol.MaxDossierCode)) {
+	s.Tap(i18n.T("export.save_archive"))
+	if f.LastExportRequest.Kind != "" || !s.ShowsText(i18n.T("export.bad_code", protocol.MaxDossierCode)) {
 		t.Fatal("an invalid number is accepted, or no error is shown")
 	}
 	number.SetText(" 07.VP ")
@@ -156,9 +168,11 @@ func TestNextStepArchivesOnceAndAgainAfterAnotherIssue(t *testing.T) {
 	}
 	for i, isOutdated := range []bool{false, true} {
 		f.Archive = protocol.ArchiveStatus{At: screentest.SampleMeetingTime, Number: "07.VP", Outdated: isOutdated}
-		f.Export.ID, f.Export.State = strconv.Itoa(i), protocol.ExportDone
+		f.Export.ID = strconv.Itoa(i)
+		f.Export.State = protocol.ExportDone
 		s.Update()
-		if s.RunQueuedWork(); s.ShowsText(next) != isOutdated {
+		s.RunQueuedWork()
+		if s.ShowsText(next) != isOutdated {
 			t.Errorf("outdated %t: the button is offered: %t", isOutdated, !isOutdated)
 		}
 	}
@@ -171,13 +185,15 @@ func TestArchiveFormNamesTheMissingDocuments(t *testing.T) {
 		t.Error("archiving is the next step before the minutes are issued")
 	}
 	s.Tap(i18n.T("export.step_archive"))
-	if s.RunQueuedWork(); !s.ShowsText(i18n.T("export.lacks", i18n.T("official.kind.minutes"))) {
+	s.RunQueuedWork()
+	if !s.ShowsText(i18n.T("export.lacks", i18n.T("official.kind.minutes"))) {
 		t.Error("the form does not name the minutes")
 	}
 }
 
 func openArchiveForm(s *screentest.Harness) {
-	s.Fake.LastExportRequest.Dossier.Office, s.Fake.Archive.Number = "H26.12", "07.VP"
+	s.Fake.LastExportRequest.Dossier.Office = "H26.12"
+	s.Fake.Archive.Number = "07.VP"
 	s.Fake.ArchiveContents = protocol.ArchiveContents{Warnings: []protocol.ExportWarning{{Code: protocol.WarningNoTimestamp, What: "Kết luận"}},
 		Documents: []protocol.DossierDocument{{Hash: strings.Repeat("a", 64), Title: "Tờ trình về dự toán", Number: "12/TTr-STC", Date: "2026-11-02", Issuer: "SỞ TÀI CHÍNH"}}}
 	s.Options = withSaving(s.Options)
@@ -191,12 +207,14 @@ func TestArchiveFormSendsTheFactsAsCorrected(t *testing.T) { // [X11]
 	openArchiveForm(s)
 	date := screentest.FindAll[*input.TextField](s)[3]
 	date.SetText("31/02/2026")
-	if s.Tap(i18n.T("export.save_archive")); s.Fake.LastExportRequest.Kind != "" || !s.ShowsText(i18n.T("export.expect.no_timestamp", "Kết luận")) {
+	s.Tap(i18n.T("export.save_archive"))
+	if s.Fake.LastExportRequest.Kind != "" || !s.ShowsText(i18n.T("export.expect.no_timestamp", "Kết luận")) {
 		t.Fatal("an impossible date is accepted, or the warning is missing")
 	}
 	date.SetText("3/11/1998")
 	s.Tap(i18n.T("export.save_archive"))
-	if got := s.Fake.LastExportRequest.Documents; len(got) != 1 || got[0].Number+" "+got[0].Date+" "+got[0].Issuer != "12/TTr-STC 1998-11-03 SỞ TÀI CHÍNH" {
+	got := s.Fake.LastExportRequest.Documents
+	if len(got) != 1 || got[0].Number+" "+got[0].Date+" "+got[0].Issuer != "12/TTr-STC 1998-11-03 SỞ TÀI CHÍNH" {
 		t.Errorf("got %+v", got)
 	}
 }

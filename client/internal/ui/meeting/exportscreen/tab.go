@@ -58,7 +58,8 @@ func (t *tab) load() {
 	t.fetchedFor = now
 	pane.Fetch(t.Shell.Host, protocol.GetArchiveStatus.At(t.request.Meeting), func(status protocol.ArchiveStatus, err error) {
 		if err == nil && reflect.DeepEqual(now, t.fetchedFor) {
-			t.archive, t.isLoaded = status, true
+			t.archive = status
+			t.isLoaded = true
 			t.Shell.Update()
 		}
 	})
@@ -66,7 +67,8 @@ func (t *tab) load() {
 
 // NextStep offers archiving once the documents are issued, until there is a package that has them all.
 func (t *tab) NextStep() pane.Step {
-	if t.load(); !t.isLoaded || len(t.missing) > 0 || !t.canStart() || !t.archive.At.IsZero() && !t.archive.Outdated {
+	t.load()
+	if !t.isLoaded || len(t.missing) > 0 || !t.canStart() || !t.archive.At.IsZero() && !t.archive.Outdated {
 		return pane.Step{}
 	}
 	return pane.Step{Label: i18n.T("export.step_archive"), Run: func() {
@@ -97,7 +99,8 @@ func (t *tab) build() fyne.CanvasObject {
 	if t.model.WasHeld && t.Shell.Options.SaveFile != nil {
 		left = append(left, titledPanel("official.kind.attendance", "export.attendance_help", t.attendanceButtons()))
 	}
-	left, right := append(left, widget.Column(0)), append(t.meetingSections(!t.model.IsClosed), widget.Column(0))
+	left = append(left, widget.Column(0))
+	right := append(t.meetingSections(!t.model.IsClosed), widget.Column(0))
 	if !t.model.IsClosed {
 		left, right = right, left
 	}

@@ -147,13 +147,15 @@ func (v *memberPage) Title() string { return v.member.Name }
 func (v *memberPage) Model() any {
 	c := v.Consultations.Consultation(v.id)
 	if at := slices.IndexFunc(c.Members, func(m consultations.Member) bool { return m.ID == v.person }); at >= 0 {
-		v.member, v.view = c.Members[at], c
+		v.member = c.Members[at]
+		v.view = c
 	}
 	return []any{v.member, v.view.Stage}
 }
 
 func (v *memberPage) Draw() fyne.CanvasObject {
-	m, h := v.member, widget.PageHeader{Title: v.Title()}
+	m := v.member
+	h := widget.PageHeader{Title: v.Title()}
 	objects := slices.Concat(v.buildAnswer(v.id, v.view.Questions, m.Answer), v.buildAnswer(v.id, v.view.Questions, m.LateAnswer))
 	if len(objects) == 0 {
 		objects = append(objects, secondaryText(i18n.T("consultation.not_answered")))

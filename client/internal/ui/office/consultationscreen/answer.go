@@ -46,14 +46,18 @@ type answerForm struct {
 func newAnswerForm(v *page, earlier secretariat.Answer) *answerForm {
 	f := &answerForm{page: v, file: earlier.File}
 	for n := range v.view.Questions {
-		field, mark := input.NewTextArea("", "", 2), -1
-		if field.OnCancelled = v.Shell.GoBack; n < len(earlier.Ballots) {
+		field := input.NewTextArea("", "", 2)
+		mark := -1
+		field.OnCancelled = v.Shell.GoBack
+		if n < len(earlier.Ballots) {
 			mark = earlier.Ballots[n].Marks[0]
 			field.SetText(earlier.Ballots[n].Remark)
 		}
-		f.marks, f.remarks = append(f.marks, mark), append(f.remarks, field)
+		f.marks = append(f.marks, mark)
+		f.remarks = append(f.remarks, field)
 	}
-	f.savedState, v.newestForm = input.NewTextField("", ""), f
+	f.savedState = input.NewTextField("", "")
+	v.newestForm = f
 	f.saveState()
 	f.draft = pane.NewDraft(v.Shell.Drafts, "consultation/answer/"+v.id, append(slices.Clip(f.remarks), f.savedState)...)
 	_ = json.Unmarshal([]byte(f.savedState.Text()), &[]any{&f.marks, &f.file}) // written by saveState
@@ -120,7 +124,10 @@ func (f *answerForm) upload(files []desk.File) {
 			if newest := f.page.newestForm; newest.page.id == f.page.id { // the user may have left the page and come back
 				f = newest
 			}
-			f.change(func() { f.file, f.fileUpload = file, upload })
+			f.change(func() {
+				f.file = file
+				f.fileUpload = upload
+			})
 		})
 	})
 	f.page.Shell.Update()
@@ -143,7 +150,8 @@ func (f *answerForm) ballots() (ballots []poll.Ballot, problem string) {
 	for n, mark := range f.marks {
 		remark := strings.TrimSpace(f.remarks[n].Text())
 		length := utf8.RuneCountInString(remark)
-		switch total += length; {
+		total += length
+		switch {
 		case mark < 0:
 			return nil, i18n.T("consultation.choose", n+1)
 		case choices[mark].Side == poll.Neutral && remark == "" && f.file.Hash == "":

@@ -75,8 +75,11 @@ func (v *page) Close() { v.Device.LeaveMeeting(v.id) }
 
 func (v *page) Model() any {
 	hadAnswered := v.view.HasAnswered
-	v.view, v.official, v.uploads = v.Consultations.Consultation(v.id), v.OfficialSection(v.id), v.Consultations.AnswerUploads(v.id)
-	v.view.Documents, v.view.AnswerDocuments = display.RoundDownloadProgress(v.view.Documents), display.RoundDownloadProgress(v.view.AnswerDocuments)
+	v.view = v.Consultations.Consultation(v.id)
+	v.official = v.OfficialSection(v.id)
+	v.uploads = v.Consultations.AnswerUploads(v.id)
+	v.view.Documents = display.RoundDownloadProgress(v.view.Documents)
+	v.view.AnswerDocuments = display.RoundDownloadProgress(v.view.AnswerDocuments)
 	for i := range v.uploads {
 		display.RoundUploadProgress(&v.uploads[i])
 	}
@@ -95,7 +98,8 @@ func (v *page) Draw() fyne.CanvasObject {
 	h := widget.PageHeader{Title: v.Title(), Menu: v.menu(), Actions: append(v.draftButtons(), v.approvalButtons()...)}
 	if c := v.view; c.IsSecretary && c.Stage == meeting.StageOpen && v.form == nil && v.Shell.ShowsTables() {
 		next := h.Menu[0]
-		h.Actions, h.Menu = append(h.Actions, widget.NewButton(next.Label, widget.ButtonFilled, next.Run).WithIcon(next.Icon)), h.Menu[1:]
+		h.Actions = append(h.Actions, widget.NewButton(next.Label, widget.ButtonFilled, next.Run).WithIcon(next.Icon))
+		h.Menu = h.Menu[1:]
 	}
 	if !v.view.Loaded {
 		return v.Shell.ActionPage(h, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildPlaceholder()))
@@ -116,7 +120,9 @@ func (v *page) Draw() fyne.CanvasObject {
 
 	if v.Shell.ShowsTables() {
 		const minMainWidth, membersWidth = 480, 600
-		h.Title, h.Context, h.Chip = v.view.Title, v.Title(), v.stageChip()
+		h.Title = v.view.Title
+		h.Context = v.Title()
+		h.Chip = v.stageChip()
 		pane.SetScrollContent(v.scroll, widget.WithPadding(20, 16, pane.WithSideColumn(widget.Column(theme.Gap, objects...), v.buildMemberTable(), minMainWidth, membersWidth)))
 	} else {
 		title := []fyne.CanvasObject{widget.NewWrappingRow(8, v.stageChip()), widget.NewText(v.view.Title, widget.StyleHeading)}
@@ -289,7 +295,8 @@ func (v *page) buildMembers() []fyne.CanvasObject {
 func (v *page) buildMemberTable() fyne.CanvasObject {
 	var rows []table.Row
 	for _, m := range v.view.Members {
-		name, state := table.Cell{Text: m.Name, OnPress: v.answerOpener(m)}, table.Cell{}
+		name := table.Cell{Text: m.Name, OnPress: v.answerOpener(m)}
+		state := table.Cell{}
 		if name.OnPress != nil {
 			name.Color = theme.AccentColor
 		}

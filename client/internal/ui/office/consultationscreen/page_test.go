@@ -146,7 +146,8 @@ func TestFormClosesWhenTheAnswerArrivesFromTheServer(t *testing.T) {
 	s := screentest.New(t, fakeAt(consultationtest.Member, meeting.StageOpen)(), screentest.VietnameseOptions(1), desktop)
 	open(s)
 	s.Fake.Consultation.MustExecute(consultationtest.Member, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}}})
-	if s.Update(); s.ShowsText("Gửi ý kiến") || !s.ShowsText("Sửa ý kiến") {
+	s.Update()
+	if s.ShowsText("Gửi ý kiến") || !s.ShowsText("Sửa ý kiến") {
 		t.Error("the answer does not look sent")
 	}
 }
@@ -158,7 +159,8 @@ func TestSecretaryWithAMouseGetsTheNextStepAndATableOfMembers(t *testing.T) {
 	if n := uitest.CountWholeTableRows(s.Window.Canvas()); n != 3 {
 		t.Errorf("%d members are listed, want 3", n)
 	}
-	if s.Tap(i18n.T("consultation.remind")); s.Fake.Consultation.State.RemindedAt.IsZero() {
+	s.Tap(i18n.T("consultation.remind"))
+	if s.Fake.Consultation.State.RemindedAt.IsZero() {
 		t.Error("the members were not reminded")
 	}
 }
@@ -169,7 +171,8 @@ func TestRemovedLeaderCanRejoin(t *testing.T) {
 	h.MustExecute(consultationtest.Secretary, meeting.RemoveParticipant{Person: consultationtest.Leader})
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), fyne.NewSize(800, 1600))
 	open(s)
-	if s.Tap("Nguyễn Văn Hùng"); !s.ShowsText(i18n.T("consultation.left")) {
+	s.Tap("Nguyễn Văn Hùng")
+	if !s.ShowsText(i18n.T("consultation.left")) {
 		t.Error("the page does not say that the member has left")
 	}
 	s.Tap(i18n.T("consultation.rejoin"))
@@ -195,7 +198,8 @@ func TestWithdrawingReplacesThePageWithTheEditor(t *testing.T) {
 	screentest.ScreensOf[*Area](s).OpenEditor = func(id string) { edited = id }
 	open(s)
 	s.Tap(i18n.T("consultation.withdraw"))
-	if _, stays := s.TopView().(*page); stays || edited != f.Consultation.ID || f.Consultation.State.ConsultationStage() == meeting.StageSubmitted {
+	_, stays := s.TopView().(*page)
+	if stays || edited != f.Consultation.ID || f.Consultation.State.ConsultationStage() == meeting.StageSubmitted {
 		t.Errorf("the page stays: %t; edited %q", stays, edited)
 	}
 }
@@ -230,7 +234,8 @@ func TestUnsentAnswerIsKeptUntilCancelled(t *testing.T) {
 	s.Tap("Sửa ý kiến")
 	form().remarks[0].SetText("Nhầm")
 	s.Tap("Hủy")
-	if s.Tap("Sửa ý kiến"); form().remarks[0].Text() != "Chưa rõ nguồn" {
+	s.Tap("Sửa ý kiến")
+	if form().remarks[0].Text() != "Chưa rõ nguồn" {
 		t.Error("the cancelled text is back")
 	}
 }

@@ -84,7 +84,8 @@ func (a *Area) buildCard(r consultations.Row) fyne.CanvasObject {
 func (a *Area) OpenRegister() {
 	v := &registerPage{Area: a, scroll: pane.NewScroll(), search: input.NewSearchField("consultation.search")}
 	v.table = a.Shell.NewRegister(v.Title(), a.Open)
-	v.search.OnChanged, v.search.OnCancelled = func(string) { a.Shell.Update() }, a.Shell.GoBack
+	v.search.OnChanged = func(string) { a.Shell.Update() }
+	v.search.OnCancelled = a.Shell.GoBack
 	a.Shell.Push(v)
 }
 
@@ -143,7 +144,8 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 	if !v.register.CanCreate {
 		h.Tabs = h.Tabs[:len(h.Tabs)-1]
 	}
-	objects, rows := []fyne.CanvasObject{v.search}, v.register.Rows
+	objects := []fyne.CanvasObject{v.search}
+	rows := v.register.Rows
 	if v.Shell.ShowsTables() {
 		objects = nil // the table has its own search
 	}
@@ -166,7 +168,9 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 func pollTable(polls []consultations.Row) ([]table.Column, []table.Row) {
 	rows := make([]table.Row, len(polls))
 	for i, r := range polls {
-		stage, answers, passed := meeting.ConsultationStage(r.Stage), "", ""
+		stage := meeting.ConsultationStage(r.Stage)
+		answers := ""
+		passed := ""
 		state := table.ChipCell(i18n.T(consultations.StageTranslationKey(stage)), widget.ChipNeutral)
 		if r.NeedsAction {
 			state.Chip = widget.ChipWaiting

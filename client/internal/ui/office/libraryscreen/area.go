@@ -64,7 +64,8 @@ func (a *Area) Open(shelfID string) {
 func (a *Area) OpenFolder(shelfID string, folder meeting.ItemID) {
 	v := &folderPage{Area: a, place: library.Place{MeetingID: shelfID, Item: folder}, scroll: pane.NewScroll()}
 	v.register = a.Shell.NewRegister(display.ShelfTitle(a.shelf(shelfID).IsPrivate), v.openRow)
-	v.register.Empty, v.register.Table.Menu = emptyFolderState, v.rowMenu
+	v.register.Empty = emptyFolderState
+	v.register.Table.Menu = v.rowMenu
 	a.Shell.Push(v)
 }
 

@@ -70,7 +70,8 @@ func (v *copyPage) copyTo(to library.Place) {
 		var err error
 		messageKey := "library.copied"
 		if v.isMove {
-			messageKey, err = "library.moved", v.Commands.Submit(v.source.MeetingID, meeting.MoveDocument{Item: v.source.Item, Document: v.source.Document, To: to.Item})
+			err = v.Commands.Submit(v.source.MeetingID, meeting.MoveDocument{Item: v.source.Item, Document: v.source.Document, To: to.Item})
+			messageKey = "library.moved"
 		} else {
 			_, err = v.Library.Copy(v.source, to)
 		}

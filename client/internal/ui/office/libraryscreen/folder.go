@@ -99,9 +99,11 @@ func (v *folderPage) headerActions() (buttons []fyne.CanvasObject) {
 		buttons = append(buttons, add)
 	}
 	if s.CanEdit && !v.Shell.ShowsTables() {
-		label, icon := "common.edit", icons.Pencil
+		label := "common.edit"
+		icon := icons.Pencil
 		if v.data.IsEditing {
-			label, icon = "common.done", icons.Check
+			label = "common.done"
+			icon = icons.Check
 		}
 		buttons = append(buttons, widget.NewButton(i18n.T(label), widget.ButtonTinted, func() {
 			v.data.IsEditing = !v.data.IsEditing

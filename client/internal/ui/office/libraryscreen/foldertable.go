@@ -41,7 +41,8 @@ func (v *folderPage) drawTable(f library.Folder) fyne.CanvasObject {
 	}
 	v.register.Set([]table.Column{{Title: i18n.T("desk.document_title"), Width: 200, Stretch: 1}, {Title: i18n.T("desk.document_kind"), Width: 170, IsFilter: true},
 		{Title: i18n.T("library.column_added"), Width: 145}, {Title: i18n.T("library.column_pages"), Width: 125}, {Width: 150}, {Width: 180}}, v.tableRows(f))
-	page, uploads := v.Shell.TablePage(h, s.Status, v.register), v.uploadRows(f)
+	page := v.Shell.TablePage(h, s.Status, v.register)
+	uploads := v.uploadRows(f)
 	if len(uploads) == 0 {
 		return page
 	}

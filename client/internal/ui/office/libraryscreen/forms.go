@@ -35,7 +35,8 @@ func newTitleForm(a *Area, titleKey, title string, save func(title string) error
 	v := &titleForm{Area: a, titleKey: titleKey, save: save, scroll: pane.NewScroll()}
 	v.Field = input.NewTextField(i18n.T("library.name"), "")
 	v.Field.SetText(title)
-	v.Field.OnSubmitted, v.Field.OnCancelled = func(string) { v.submit() }, a.Shell.Pop
+	v.Field.OnSubmitted = func(string) { v.submit() }
+	v.Field.OnCancelled = a.Shell.Pop
 	return v
 }
 
@@ -57,7 +58,8 @@ func (a *Area) openFolderForm(s library.Shelf, f library.Folder) {
 		// Change the audience first, so that a new title does not reach those who lose access.
 		if v.audience != nil && v.audience.isChanged {
 			audience := v.audience.value()
-			if err := a.Commands.Submit(meeting.SharedShelfID, meeting.SetAudience{ID: f.ID, Restricted: audience.Restricted, Audience: audience.People}); err != nil {
+			err := a.Commands.Submit(meeting.SharedShelfID, meeting.SetAudience{ID: f.ID, Restricted: audience.Restricted, Audience: audience.People})
+			if err != nil {
 				return err
 			}
 		}
@@ -135,7 +137,8 @@ func (p *audiencePicker) value() library.Audience {
 
 func (p *audiencePicker) set(selected bool, people ...meeting.PersonID) {
 	for _, id := range people {
-		if delete(p.selected, id); selected {
+		delete(p.selected, id)
+		if selected {
 			p.selected[id] = true
 		}
 	}
@@ -167,7 +170,8 @@ func (p *audiencePicker) draw() []fyne.CanvasObject {
 func (p *audiencePicker) personCards() (out []fyne.CanvasObject) {
 	phrase := text.FoldedForm(p.query.Text())
 	for _, person := range p.people {
-		details, isSelected := person.FullPosition(), p.selected[person.ID]
+		details := person.FullPosition()
+		isSelected := p.selected[person.ID]
 		if !strings.Contains(text.FoldedForm(person.Name+" "+details), phrase) {
 			continue
 		}

@@ -29,7 +29,9 @@ func sampleFake() *screentest.Fake {
 
 func memberFake() *screentest.Fake {
 	f := sampleFake()
-	f.Library.Shared.CanEdit, f.Library.Shared.CanUpload, f.Library.Private.Folders = false, false, nil
+	f.Library.Shared.CanEdit = false
+	f.Library.Shared.CanUpload = false
+	f.Library.Private.Folders = nil
 	return f
 }
 
@@ -67,7 +69,8 @@ func withPickedFiles() shell.Options {
 }
 
 func cases() []screentest.Case {
-	vi, small := screentest.VietnameseOptions(1), fyne.NewSize(1024, 768)
+	vi := screentest.VietnameseOptions(1)
+	small := fyne.NewSize(1024, 768)
 	return []screentest.Case{
 		{"shelf", sampleFake, vi, small, taps()},
 		{"private-empty-phone", memberFake, vi, screentest.PhoneSize, taps("library.private")},
@@ -103,7 +106,8 @@ func TestMemberKeepsAFolderButCannotEditIt(t *testing.T) {
 		t.Error("a member is offered to edit the shared shelf")
 	}
 	s.Fake.Library.Shared.Folders = nil
-	if s.Update(); !s.ShowsText(i18n.T("library.folder_gone")) {
+	s.Update()
+	if !s.ShowsText(i18n.T("library.folder_gone")) {
 		t.Error("a folder stays open after it was hidden")
 	}
 }
@@ -115,7 +119,8 @@ func TestAddRestrictedFolder(t *testing.T) {
 	s.TypeText("Mật")
 	tap(s, "library.chosen", "Lãnh đạo", "Nguyễn Văn An")
 	s.Window.Canvas().Focus(s.TopView().(*titleForm).audience.query.Focusable())
-	if s.TypeText("cong an"); s.ShowsText("Lê Thị Vân") {
+	s.TypeText("cong an")
+	if s.ShowsText("Lê Thị Vân") {
 		t.Error("the search does not narrow the list")
 	}
 	tap(s, "Phạm Văn Dũng", "common.save")
@@ -144,7 +149,8 @@ func TestCopyToMoreReadersNeedsConfirmation(t *testing.T) {
 	f := sampleFake()
 	f.Library.Exposes = library.Exposure{Widens: true, Names: []string{"Trần Thị Bình"}}
 	s := start(t, f, "library.title", "Công tác cán bộ", "common.edit", "library.copy", lawsFolder)
-	if expectActions(s); !s.DialogShowsText(i18n.N("library.widens_names", 1, "Trần Thị Bình")) {
+	expectActions(s)
+	if !s.DialogShowsText(i18n.N("library.widens_names", 1, "Trần Thị Bình")) {
 		t.Fatal("the new reader is not named")
 	}
 	s.TapDialogButton(i18n.T("library.add_anyway"))
@@ -163,11 +169,13 @@ func TestDeskRenamesADocumentFromItsRow(t *testing.T) {
 }
 
 func TestReplacingOffersOneFile(t *testing.T) {
-	options, allowsSeveral := withPickedFiles(), true
+	options := withPickedFiles()
+	allowsSeveral := true
 	options.PickFiles = func(multiple bool, _ func([]desk.File)) { allowsSeveral = multiple }
 	s := screentest.New(t, sampleFake(), options, screentest.TabletSize)
 	taps(lawsFolder, "common.edit")(s)
-	if tap(s, "library.replace"); allowsSeveral {
+	tap(s, "library.replace")
+	if allowsSeveral {
 		t.Error("the chooser offers several files as the new version")
 	}
 }

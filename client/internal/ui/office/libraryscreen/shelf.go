@@ -42,7 +42,8 @@ func withRoundedProgress(s library.Shelf) library.Shelf {
 	s.Folders = slices.Clone(s.Folders)
 	for i := range s.Folders {
 		f := &s.Folders[i]
-		f.Documents, f.Uploads = display.RoundDownloadProgress(f.Documents), slices.Clone(f.Uploads)
+		f.Documents = display.RoundDownloadProgress(f.Documents)
+		f.Uploads = slices.Clone(f.Uploads)
 		for n := range f.Uploads {
 			display.RoundUploadProgress(&f.Uploads[n])
 		}

@@ -46,21 +46,30 @@ func tiles(f *protocol.Statistics, isWide bool) fyne.CanvasObject {
 		}
 		return panel(widget.NewText(value, widget.StyleTitle), widget.NewText(label, widget.StyleSecondary))
 	}
-	t, u := f.Total, f.UnitTotal
-	attendance, attendanceNote := noFigure, i18n.T("stats.no_roll_call")
+	t := f.Total
+	u := f.UnitTotal
+	attendance := noFigure
+	attendanceNote := i18n.T("stats.no_roll_call")
 	if share := t.Attendance(); share.IsKnown() {
-		attendance, attendanceNote = i18n.FormatNumber(share.Rounded(100))+"%", countNote("stats.without_unrecorded", t.Unrecorded)
+		attendance = i18n.FormatNumber(share.Rounded(100)) + "%"
+		attendanceNote = countNote("stats.without_unrecorded", t.Unrecorded)
 	}
-	onTime, onTimeNote := noFigure, i18n.T(noOnTimeRateKey(u))
+	onTime := noFigure
+	onTimeNote := i18n.T(noOnTimeRateKey(u))
 	if u.OnTime().IsKnown() {
-		onTime, onTimeNote = formatShare(u.OnTime()), countNote("stats.without_not_due", u.TasksOpen)
+		onTime = formatShare(u.OnTime())
+		onTimeNote = countNote("stats.without_not_due", u.TasksOpen)
 	}
-	pages, pagesNote := i18n.FormatNumber(t.PagesNotPrinted), ""
+	pages := i18n.FormatNumber(t.PagesNotPrinted)
+	pagesNote := ""
 	switch {
 	case t.Meetings == 0:
-		pages, pagesNote, attendanceNote = noFigure, i18n.T("stats.no_meetings"), i18n.T("stats.no_meetings")
+		pages = noFigure
+		pagesNote = i18n.T("stats.no_meetings")
+		attendanceNote = i18n.T("stats.no_meetings")
 	case t.Pages > 0 && t.PagesNotPrinted == 0:
-		pages, pagesNote = noFigure, i18n.T("stats.no_roll_call")
+		pages = noFigure
+		pagesNote = i18n.T("stats.no_roll_call")
 	}
 	row := func(tiles ...fyne.CanvasObject) fyne.CanvasObject {
 		return pane.EqualColumnsOrStack(theme.Gap, minTileWidth, tiles...)
@@ -141,7 +150,8 @@ func taskChart(units []protocol.UnitFigures, isWide bool) fyne.CanvasObject {
 	} else if len(units) > maxRows {
 		title = i18n.T("stats.tasks_of_some", maxRows, len(units))
 	}
-	legend, rows := widget.NewWrappingRow(theme.Gap), []chart.BarRow{}
+	legend := widget.NewWrappingRow(theme.Gap)
+	rows := []chart.BarRow{}
 	for i, key := range []string{"stats.in_time", "stats.not_due", "stats.late"} {
 		legend.Add(widget.Row(6, -1, chart.NewLegendSwatch(segments(units[0])[i]), widget.NewText(i18n.T(key), widget.StyleSecondary)))
 	}

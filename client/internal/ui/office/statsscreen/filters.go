@@ -37,8 +37,10 @@ func formatPeriod(p org.Period) string { return datefmt.Day(p.From) + " - " + da
 
 // scopeFilter returns the choice of a body or a hosting unit, or nil if the room has neither.
 func (s *Screen) scopeFilter() *input.DropDown {
-	structure, period := s.service.Org().Room.Org, s.query.Period
-	options, queries := input.MenuLabels(i18n.T("stats.all")), []protocol.StatisticsQuery{{Period: period}}
+	structure := s.service.Org().Room.Org
+	period := s.query.Period
+	options := input.MenuLabels(i18n.T("stats.all"))
+	queries := []protocol.StatisticsQuery{{Period: period}}
 	for _, body := range structure.SortedBodies() {
 		options = append(options, input.MenuOption{Label: body.Name})
 		queries = append(queries, protocol.StatisticsQuery{Period: period, Body: body.ID})
@@ -62,7 +64,8 @@ func (s *Screen) periodFilter() fyne.CanvasObject {
 	var options []input.MenuOption
 	for _, p := range presetPeriods {
 		period := calendarPeriod(s.host.Now(), p.months, p.offset)
-		periods, options = append(periods, period), append(options, input.MenuOption{Label: i18n.T(p.labelKey), Detail: formatPeriod(period)})
+		periods = append(periods, period)
+		options = append(options, input.MenuOption{Label: i18n.T(p.labelKey), Detail: formatPeriod(period)})
 	}
 	options = append(options, input.MenuOption{Label: i18n.T("stats.other_period")})
 	field := input.NewDropDown("", options, slices.Index(periods, s.query.Period), func(i int) {

@@ -20,14 +20,16 @@ func (s *Screen) OpenOfficeExport() {
 }
 
 func (s *Screen) buildApprovals() fyne.CanvasObject {
-	all, me := s.approvals.Value, s.callbacks.CurrentUser()
+	all := s.approvals.Value
+	me := s.callbacks.CurrentUser()
 	objects := append(s.approvals.Status(), widget.NewText(i18n.T("export.whole_office_help"), widget.StyleBody))
 	var own protocol.ExportApproval
 	if all.SecondPerson && me.IsSecretary() {
 		objects = append(objects, widget.NewText(i18n.T("office_export.second_person"), widget.StyleBody))
 	}
 	for _, r := range all.Requests {
-		if objects = append(objects, s.buildRequest(r, me)); r.RequestedBy == string(me.ID) {
+		objects = append(objects, s.buildRequest(r, me))
+		if r.RequestedBy == string(me.ID) {
 			own = r
 		}
 	}
@@ -51,7 +53,8 @@ func (s *Screen) buildApprovals() fyne.CanvasObject {
 
 func (s *Screen) buildRequest(r protocol.ExportApproval, me roster.Person) fyne.CanvasObject {
 	people := s.service.Org().Room.People
-	state, buttons := i18n.T("office_export.waiting"), widget.NewWrappingRow(8)
+	state := i18n.T("office_export.waiting")
+	buttons := widget.NewWrappingRow(8)
 	if until := r.Expires.In(workday.VietnamTimeZone); r.ApprovedBy != "" {
 		state = i18n.T("office_export.approved", people[roster.PersonID(r.ApprovedBy)].Name, until.Format("15:04 ")+datefmt.Date(until))
 	} else if r.RequestedBy != string(me.ID) {

@@ -60,7 +60,8 @@ func New(stack *pane.Stack, server pane.Sender, service Service, callbacks Callb
 		s.tables = append(s.tables, t)
 	}
 	s.host = pane.NewHost(server, nil, s.Refresh)
-	s.host.Stack, s.host.Save = stack, callbacks.Save
+	s.host.Stack = stack
+	s.host.Save = callbacks.Save
 	stack.SetBase(s.component.Object)
 	s.query.Period = calendarPeriod(s.host.Now(), monthsPerYear, 0)
 	s.fetch()
@@ -99,13 +100,16 @@ func (s *Screen) save(format string) {
 	}
 	name := s.query.FileName(format)
 	finish := func(err error) {
-		s.isSaving, s.saveErr = false, err
+		s.isSaving = false
+		s.saveErr = err
 		s.redraw()
 	}
-	s.isSaving, s.saveErr = true, nil
+	s.isSaving = true
+	s.saveErr = nil
 	s.redraw()
 	pane.Fetch(s.host, withQuery(protocol.ExportStatistics.At(), s.query).Query("format", format), func(file protocol.File, err error) {
-		if finish(err); err == nil {
+		finish(err)
+		if err == nil {
 			s.host.Save(name, file.Data, s.host.Lifecycle.MainThreadCallback(finish))
 		}
 	})
@@ -113,10 +117,13 @@ func (s *Screen) save(format string) {
 
 func (s *Screen) build(isWide bool) fyne.CanvasObject {
 	const maxScopeWidthInHeader = 380
-	header, objects := widget.PageHeader{Title: i18n.T("stats.title"), Menu: s.menu()}, []fyne.CanvasObject{}
-	controls, fitHeader := []fyne.CanvasObject{s.periodFilter()}, isWide
+	header := widget.PageHeader{Title: i18n.T("stats.title"), Menu: s.menu()}
+	objects := []fyne.CanvasObject{}
+	controls := []fyne.CanvasObject{s.periodFilter()}
+	fitHeader := isWide
 	if scope := s.scopeFilter(); scope != nil {
-		controls, fitHeader = append(controls, scope), isWide && scope.NaturalWidth() <= theme.Scaled(maxScopeWidthInHeader)
+		controls = append(controls, scope)
+		fitHeader = isWide && scope.NaturalWidth() <= theme.Scaled(maxScopeWidthInHeader)
 	}
 	if s.host.Save != nil {
 		controls = append(controls, s.exportButton())

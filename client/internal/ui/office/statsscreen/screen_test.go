@@ -70,7 +70,8 @@ func sampleFigures() protocol.Statistics {
 // showTab returns a function that shows the sample figures with one of the tables.
 func showTab(tab int) func(harness) {
 	return func(b harness) {
-		b.UI.query.Period, b.UI.tab = calendarPeriod(b.Host.Now(), monthsPerYear, 0), tab
+		b.UI.query.Period = calendarPeriod(b.Host.Now(), monthsPerYear, 0)
+		b.UI.tab = tab
 		b.Fake.Requests[0].Respond(sampleFigures(), nil)
 	}
 }
@@ -108,7 +109,8 @@ func TestFiltersFetchAgainAndIgnoreOlderAnswers(t *testing.T) {
 		pick(b, i18n.T("stats.all"), "Ủy ban nhân dân thành phố")
 		pick(b, i18n.T("stats.this_year"), i18n.T("stats.last_year"))
 		pick(b, "Ủy ban nhân dân thành phố", "Văn phòng HĐND và UBND")
-		f, year := b.Fake, "GET /v1/statistics?from=2025-01-01&until=2025-12-31"
+		f := b.Fake
+		year := "GET /v1/statistics?from=2025-01-01&until=2025-12-31"
 		if len(f.Requests) != 4 || f.Requests[2].String() != year+"&body=committee" || f.Requests[3].String() != year+"&unit=office" {
 			t.Fatalf("queries: %+v", f.Requests)
 		}
@@ -142,7 +144,8 @@ func TestOwnPeriodIsValidated(t *testing.T) {
 
 func TestErrorsAreShownAndFilesAreSaved(t *testing.T) {
 	run(t, func(b harness) {
-		f, unavailable := b.Fake, &session.Error{Code: protocol.CodeUnavailable}
+		f := b.Fake
+		unavailable := &session.Error{Code: protocol.CodeUnavailable}
 		f.Requests[0].Respond(protocol.Statistics{}, unavailable)
 		b.UI.query.Period = sampleFigures().Period
 		b.PressButton(i18n.T("common.retry"))
@@ -228,13 +231,15 @@ func TestOfficeExportWaitsForTheSecondPerson(t *testing.T) {
 		b.UI.menu()[1].Run()
 		answer(b)
 		b.PressButton(i18n.T("office_export.request"))
-		if sent := answer(b, waiting); sent != "POST /v1/export-approvals" || b.ShowsText(i18n.T("office_export.continue")) || b.ShowsText(i18n.T("office_export.approve")) {
+		sent := answer(b, waiting)
+		if sent != "POST /v1/export-approvals" || b.ShowsText(i18n.T("office_export.continue")) || b.ShowsText(i18n.T("office_export.approve")) {
 			t.Errorf("after %s, the secretary can go on alone", sent)
 		}
 		b.Host.Back()
 		b.UI.menu()[1].Run()
 		answer(b, protocol.ExportApproval{RequestedBy: "van", ApprovedBy: "tuong"})
-		if b.PressButton(i18n.T("office_export.continue")); opened != 1 {
+		b.PressButton(i18n.T("office_export.continue"))
+		if opened != 1 {
 			t.Error("an approved export does not open")
 		}
 	})
@@ -244,7 +249,8 @@ func TestOfficeExportWaitsForTheSecondPerson(t *testing.T) {
 		if sent := answer(b); sent != "PUT /v1/export-approvals/van" {
 			t.Errorf("the leader sent %s", sent)
 		}
-		if b.UI.callbacks.CurrentUser = func() roster.Person { return roster.Person{ID: "chair"} }; len(b.UI.menu()) != 1 {
+		b.UI.callbacks.CurrentUser = func() roster.Person { return roster.Person{ID: "chair"} }
+		if len(b.UI.menu()) != 1 {
 			t.Error("a chair is offered the export of the office")
 		}
 	})
@@ -261,7 +267,9 @@ func TestEveryPageFits(t *testing.T) {
 
 func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	fake, besideSidebar, mouse := desktest.FakeWithDraftMeeting, fyne.NewSize(1166, 768), theme.Options{Mode: theme.Light, Mouse: true}
+	fake := desktest.FakeWithDraftMeeting
+	besideSidebar := fyne.NewSize(1166, 768)
+	mouse := theme.Options{Mode: theme.Light, Mouse: true}
 	suite.TakeScreenshot(t, "statistics-members", fake, besideSidebar, i18n.Vietnamese, mouse, showTab(0))
 	suite.TakeScreenshot(t, "statistics-meetings", fake, besideSidebar, i18n.Vietnamese, mouse, showTab(1))
 	suite.TakeScreenshot(t, "statistics-units", fake, besideSidebar, i18n.Vietnamese, mouse, showTab(3))

@@ -72,7 +72,8 @@ func TestEditAssignedTask(t *testing.T) {
 	if s.TopView() != shell.View(v) || !s.ShowsText(i18n.Refusal("bad_state")) {
 		t.Error("the input is lost after a refusal")
 	}
-	f.CommandErr, f.RecordedCommands = nil, nil
+	f.CommandErr = nil
+	f.RecordedCommands = nil
 	s.Tap(i18n.T("common.save"))
 	s.ExpectCommands(task.Amend{Ref: task.Ref{Task: "theirs"}, Description: "Lập danh mục dự án", Helpers: []task.Party{{Person: "khoi"}}})
 	if _, back := s.TopView().(*taskPage); !back || len(f.TextsByName) != 0 {

@@ -147,7 +147,8 @@ func (v *assignTaskForm) parseDescription() {
 	}
 	if !v.fieldsSetByUser.lead {
 		isCandidate := func(id meeting.PersonID) bool { return indexOfPerson(v.candidates.People, id) >= 0 }
-		if v.taskDraft.Assignee = lead; !isCandidate(lead) {
+		v.taskDraft.Assignee = lead
+		if !isCandidate(lead) {
 			v.taskDraft.Assignee = ""
 		}
 		v.taskDraft.Helpers = slices.DeleteFunc(helpers, func(id meeting.PersonID) bool { return !isCandidate(id) })
@@ -168,9 +169,11 @@ func (v *assignTaskForm) refreshDetails() {
 
 // buildDetails builds the fields for the assignee, helpers, due date and assigner.
 func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
-	d, people := &v.taskDraft, recentFirst(v.candidates)
+	d := &v.taskDraft
+	people := recentFirst(v.candidates)
 	choose := func(id meeting.PersonID) {
-		d.Assignee, v.fieldsSetByUser.lead = id, true
+		d.Assignee = id
+		v.fieldsSetByUser.lead = true
 		d.Helpers = slices.DeleteFunc(slices.Clone(d.Helpers), func(h meeting.PersonID) bool { return h == id })
 		v.Shell.Redraw()
 	}
@@ -183,10 +186,12 @@ func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
 		objects = append(objects, recent)
 	}
 	objects = append(objects, helpersField(people, d.Assignee, d.Helpers, func(helpers []meeting.PersonID) {
-		d.Helpers, v.fieldsSetByUser.lead = helpers, true
+		d.Helpers = helpers
+		v.fieldsSetByUser.lead = true
 		v.Shell.Redraw()
 	}), v.dueDateField(d.DueDate, func(due string) {
-		d.DueDate, v.fieldsSetByUser.due = due, true
+		d.DueDate = due
+		v.fieldsSetByUser.due = true
 		v.Shell.Redraw()
 	}))
 	if len(v.candidates.ChairsUserMayAssignFor) > 0 && d.Revises == "" {
@@ -197,12 +202,14 @@ func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
 
 // assignerField lets a secretary choose on whose behalf the task is assigned.
 func (v *assignTaskForm) assignerField() fyne.CanvasObject {
-	me, people := v.Agenda.Meetings().Me, v.candidates.ChairsUserMayAssignFor
+	me := v.Agenda.Meetings().Me
+	people := v.candidates.ChairsUserMayAssignFor
 	if v.candidates.CanAssignInOwnName {
 		people = append([]device.PersonRow{me}, people...)
 	}
 	return personField("task.giver", people, cmp.Or(v.taskDraft.Assigner, me.ID), func(id meeting.PersonID) {
-		if v.taskDraft.Assigner = id; id == me.ID {
+		v.taskDraft.Assigner = id
+		if id == me.ID {
 			v.taskDraft.Assigner = ""
 		}
 		v.Shell.Redraw()

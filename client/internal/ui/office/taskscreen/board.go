@@ -99,7 +99,8 @@ func (v *taskBoard) buildTaskGroups(groups []tasks.TaskGroup) fyne.CanvasObject 
 		for _, r := range g.Rows[:min(left, len(g.Rows))] {
 			out = append(out, v.TaskCard(r))
 		}
-		if left -= len(g.Rows); left < 0 {
+		left -= len(g.Rows)
+		if left < 0 {
 			return widget.Column(12, append(out, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonTinted, func() {
 				v.maxListedTasks += tasksPageSize
 				v.refreshList()

@@ -39,7 +39,8 @@ func taskButtons(firstIsPrimary bool, actions ...taskAction) *fyne.Container {
 // buildPendingDecisionPanels returns one panel for each report, question or request that the task's assigner must
 // answer. The answers to the first are the page's next step; the other panels contain their buttons.
 func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next []taskAction) {
-	r, a := v.data.Row, v.Area
+	r := v.data.Row
+	a := v.Area
 	var files []task.File
 	panel := func(title, text string, actions ...taskAction) {
 		lines := []fyne.CanvasObject{widget.NewText(title, widget.StyleStrong)}
@@ -124,7 +125,8 @@ func (v *taskPage) buttonsAndMenu(decision []taskAction) (buttons []fyne.CanvasO
 
 // availableActions returns the main actions for the task's state, and the rarely used ones for the "more" menu.
 func (v *taskPage) availableActions() (actions, more []taskAction) {
-	r, a := v.data.Row, v.Area
+	r := v.data.Row
+	a := v.Area
 	report := taskAction{"task.do.report", icons.FileText, v.newFormOpenHandler(reportProgressAction)}
 	ask := taskAction{"task.do.ask", icons.Info, v.newFormOpenHandler(askQuestionAction)}
 	assigneeActions := []taskAction{{"task.do.more_time", icons.Clock, v.newFormOpenHandler(changeDueDateAction)}, {"task.do.pass", icons.Users, v.newFormOpenHandler(reassignTaskAction)}}
@@ -133,7 +135,8 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 	confirm := taskAction{"task.confirm", icons.Check, func() { v.showCommandResult(a.Steps.ConfirmTaskComplete(r)) }}
 	if r.CanAssignSubtasks {
 		part := taskAction{"task.do.part", icons.Users, v.assignSubtask}
-		assigneeActions, assignerActions = append([]taskAction{part}, assigneeActions...), append([]taskAction{part}, assignerActions...)
+		assigneeActions = append([]taskAction{part}, assigneeActions...)
+		assignerActions = append([]taskAction{part}, assignerActions...)
 	}
 	switch {
 	case r.State == task.Confirmed && r.IsApprover:

@@ -29,7 +29,8 @@ func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revisi
 	if revision == 0 {
 		return set
 	}
-	b, g := a.Tasks.Board(), a.Assign.TaskAssignOptions()
+	b := a.Tasks.Board()
+	g := a.Assign.TaskAssignOptions()
 	var others []tasks.TaskRow
 	if g.CanAssign {
 		others, _ = a.Tasks.MeetingTasks(meetingID)
@@ -40,8 +41,11 @@ func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revisi
 		}
 	}
 	if g.CanAssign {
-		set.CanAssign, set.People, set.SuggestedTasks = true, g.People, a.Assign.SuggestConclusionTasks(meetingID, item)
-		set.BlankDraft, set.HasOutdated = a.Assign.NewConclusionTask(meetingID, item), a.HasOutdatedTasks(meetingID, item)
+		set.CanAssign = true
+		set.People = g.People
+		set.SuggestedTasks = a.Assign.SuggestConclusionTasks(meetingID, item)
+		set.BlankDraft = a.Assign.NewConclusionTask(meetingID, item)
+		set.HasOutdated = a.HasOutdatedTasks(meetingID, item)
 	}
 	return set
 }

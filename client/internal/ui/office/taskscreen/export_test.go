@@ -55,7 +55,8 @@ func withSaveDialog(o shell.Options) shell.Options {
 // Exporting the task list takes two taps in every file format. If the server refuses the export, the screen shows the
 // error.
 func TestExportTaskList(t *testing.T) {
-	f, o := fakeWithTasks(), screentest.VietnameseOptions(1)
+	f := fakeWithTasks()
+	o := screentest.VietnameseOptions(1)
 	var saved []string
 	o.SaveFile = func(_ fyne.Window, name string, data []byte, done func(error)) {
 		saved = append(saved, name+" "+string(data))
@@ -70,7 +71,8 @@ func TestExportTaskList(t *testing.T) {
 	s.Tap(i18n.T("official.word"))
 	s.RunQueuedWork()
 	s.ExpectCommands("GET /v1/tasks?format=xlsx", "GET /v1/tasks?format=docx")
-	if want := []string{"danh-sach-viec.xlsx /v1/tasks?format=xlsx", "danh-sach-viec.docx /v1/tasks?format=docx"}; !slices.Equal(saved, want) {
+	want := []string{"danh-sach-viec.xlsx /v1/tasks?format=xlsx", "danh-sach-viec.docx /v1/tasks?format=docx"}
+	if !slices.Equal(saved, want) {
 		t.Errorf("saved files: %q", saved)
 	}
 	s.TopView().(*taskExportPage).includeClosed = true
@@ -113,17 +115,20 @@ func testCalendarFeedURL(t *testing.T) {
 		time.Sleep(2 * widget.DoubleTapGuardDelay) // advances synctest's fake clock
 		press(key)
 	}
-	if sure("task.calendar_renew"); feedURL() == first || !s.ShowsText(feedURL()) {
+	sure("task.calendar_renew")
+	if feedURL() == first || !s.ShowsText(feedURL()) {
 		t.Errorf("the URL is still %q, or is not shown", feedURL())
 	}
 	f.CommandErr = device.NewError("network")
 	press("task.calendar_end")
-	if sure("task.calendar_end"); !s.ShowsText(feedURL()) || !s.ShowsText(i18n.Refusal("network")) {
+	sure("task.calendar_end")
+	if !s.ShowsText(feedURL()) || !s.ShowsText(i18n.Refusal("network")) {
 		t.Error("a refused revocation is shown as done")
 	}
 	f.CommandErr = nil
 	press("task.calendar_end")
-	if sure("task.calendar_end"); !slices.Contains(f.RecordedCommands, "DELETE /v1/task-calendar") || !s.ShowsText(i18n.T("task.calendar_what")) {
+	sure("task.calendar_end")
+	if !slices.Contains(f.RecordedCommands, "DELETE /v1/task-calendar") || !s.ShowsText(i18n.T("task.calendar_what")) {
 		t.Error("the URL was not revoked")
 	}
 }

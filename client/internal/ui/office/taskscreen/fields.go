@@ -41,7 +41,9 @@ func helpersField(people []device.PersonRow, assignee meeting.PersonID, helpers 
 	var selected []int
 	for _, id := range helpers {
 		if at := indexOfPerson(people, id); at >= 0 {
-			selected, listed, names = append(selected, len(listed)), append(listed, people[at]), append(names, people[at].Name)
+			selected = append(selected, len(listed))
+			listed = append(listed, people[at])
+			names = append(names, people[at].Name)
 		}
 	}
 	for _, p := range people {

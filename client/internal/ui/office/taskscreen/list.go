@@ -25,7 +25,8 @@ const dueSoonWorkingDays = 5
 
 // Open shows the user's tasks. If their own tab would be empty, it shows the tasks that they assigned.
 func (a *Area) Open() {
-	v, b := newTasksPage(a), a.Tasks.Board()
+	v := newTasksPage(a)
+	b := a.Tasks.Board()
 	concernsUser := func(r tasks.TaskRow) bool { return r.NeedsAction || r.HasUnseenChange && !a.Shell.ShowsTables() }
 	if len(b.AssignedToUser) == 0 && len(b.AssignedByUser) > 0 && !slices.ContainsFunc(b.AssignedByUser, concernsUser) {
 		v.assigned = &taskBoard{Area: a, scroll: v.scroll}
@@ -62,10 +63,14 @@ type tasksModel struct {
 }
 
 func (v *tasksPage) Model() any {
-	assignedBefore, wasLoaded := len(v.board.AssignedByUser), v.board.Loaded
+	assignedBefore := len(v.board.AssignedByUser)
+	wasLoaded := v.board.Loaded
 	hadOthers := len(v.others) > 0
-	v.board, v.status, v.canAssign = v.Tasks.Board(), v.Agenda.Meetings().Status, v.Assign.CanAssignTasks()
-	if v.others = nil; v.canAssign && v.Shell.ShowsTables() {
+	v.board = v.Tasks.Board()
+	v.status = v.Agenda.Meetings().Status
+	v.canAssign = v.Assign.CanAssignTasks()
+	v.others = nil
+	if v.canAssign && v.Shell.ShowsTables() {
 		v.others, _ = v.Tasks.MeetingTasks("")
 	}
 	hasNewRows := wasLoaded && len(v.board.AssignedByUser) > assignedBefore || !hadOthers && len(v.others) > 0
@@ -103,14 +108,18 @@ func (v *tasksPage) buildPage() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if v.assigned != nil {
 		objects = v.assigned.build()
-	} else if objects = v.buildTaskGroups(); len(objects) == 0 {
-		objects = append(objects, v.emptyState())
+	} else {
+		objects = v.buildTaskGroups()
+		if len(objects) == 0 {
+			objects = append(objects, v.emptyState())
+		}
 	}
 	return v.Shell.ListPage(v.header(), v.status, v.scroll, objects...)
 }
 
 func (v *tasksPage) selectTab(tab int) {
-	if v.assigned = nil; tab == 1 {
+	v.assigned = nil
+	if tab == 1 {
 		v.assigned = &taskBoard{Area: v.Area, scroll: v.scroll}
 	}
 	v.scroll.ScrollToTop()

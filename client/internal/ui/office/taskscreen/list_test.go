@@ -32,10 +32,12 @@ func TestDeskShowsTheFirstAssignedTaskAndOpensItBesideTheTable(t *testing.T) {
 	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
 	s.Push(newTasksPage(areaUnderTest(s)))
 	f.TaskBoard.AssignedByUser = []tasks.TaskRow{{IsApprover: true, Task: task.Task{ID: "given", Description: "Lập dự toán", State: task.Open}}}
-	if s.Update(); !s.ShowsText("Lập dự toán") {
+	s.Update()
+	if !s.ShowsText("Lập dự toán") {
 		t.Error("the task is on another tab")
 	}
-	if areaUnderTest(s).OpenTask("given"); !s.Host.Stack.Top().IsPanel {
+	areaUnderTest(s).OpenTask("given")
+	if !s.Host.Stack.Top().IsPanel {
 		t.Error("the task covers the table")
 	}
 }
@@ -43,14 +45,16 @@ func TestDeskShowsTheFirstAssignedTaskAndOpensItBesideTheTable(t *testing.T) {
 func TestDeskListsWhatTheChairAssignedInTheUsersMeetings(t *testing.T) {
 	uitest.RequireDesktop(t)
 	f := screentest.SignedInFake()
-	f.TaskBoard, f.MayAssign = tasks.Board{Loaded: true}, true
+	f.TaskBoard = tasks.Board{Loaded: true}
+	f.MayAssign = true
 	f.SuggestedDrafts = []tasks.TaskDraft{{Description: "Lập dự toán năm sau"}}
 	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
 	if !areaUnderTest(s).LacksTasks("m", "i1") {
 		t.Error("no task is assigned yet")
 	}
 	f.OthersTasks = []tasks.TaskRow{{IsReadOnly: true, Task: task.Task{ID: "t", Description: "Lập dự toán", State: task.Open, Source: task.Source{Meeting: "m", Item: "i1"}}}}
-	if s.Push(newTasksPage(areaUnderTest(s))); !s.ShowsText("Lập dự toán") {
+	s.Push(newTasksPage(areaUnderTest(s)))
+	if !s.ShowsText("Lập dự toán") {
 		t.Error("the chair's task is not listed")
 	}
 }

@@ -72,7 +72,8 @@ func (v *reminderPage) Draw() fyne.CanvasObject {
 	for _, r := range reminderPresets {
 		data := widget.CardData{Badge: widget.Badge{Icon: r.icon}, Title: i18n.T(r.labelTranslationKey), Subtitle: r.description()}
 		if r.rules.Equal(now.Rules) {
-			data.Badge, data.Selected = widget.Badge{ShowsCheckMark: true}, true
+			data.Badge = widget.Badge{ShowsCheckMark: true}
+			data.Selected = true
 		}
 		objects = append(objects, widget.NewCard(data, func() {
 			err := a.Commands.SubmitTask(task.SetReminders{Ref: task.Ref{Task: v.page.id}, Rules: r.rules})

@@ -86,7 +86,8 @@ func withdrawTaskAction(v *taskPage) taskFormAction {
 func changeDueDateAction(v *taskPage) taskFormAction {
 	s := taskFormAction{labelTranslationKey: "task.do.more_time", needsDate: true, send: func(f *taskForm) error { return v.Steps.SetTaskDeadline(v.id, f.dueDate, f.comment()) }}
 	if v.data.Row.IsApprover {
-		s.labelTranslationKey, s.commentOptional = "task.do.set_due", true
+		s.labelTranslationKey = "task.do.set_due"
+		s.commentOptional = true
 	}
 	return s
 }
@@ -96,7 +97,8 @@ func reassignTaskAction(v *taskPage) taskFormAction {
 		return v.Commands.SubmitTask(task.Reassign{Ref: task.Ref{Task: v.id}, Step: tasks.NewStepID(), To: task.Party{Person: f.person}, Text: f.comment()})
 	}}
 	if v.data.Row.IsApprover {
-		s.labelTranslationKey, s.commentOptional = "task.do.change_lead", true
+		s.labelTranslationKey = "task.do.change_lead"
+		s.commentOptional = true
 	}
 	return s
 }
@@ -249,7 +251,8 @@ func (f *taskForm) send() {
 		why = i18n.Refusal("too_long")
 	case f.action.sendWithFiles != nil:
 		waits, err := f.sendWithFiles()
-		if f.waitingForUploads = waits; waits {
+		f.waitingForUploads = waits
+		if waits {
 			f.Shell.Update()
 			return
 		}
@@ -291,7 +294,9 @@ func errorMessageOrEmpty(err error) string {
 
 // sendWithFiles sends the form once its uploads have finished. The draft stays on the device until then.
 func (f *taskForm) sendWithFiles() (queued bool, err error) {
-	a, text, name := f.Area, f.comment(), f.draftStorageKey()
+	a := f.Area
+	text := f.comment()
+	name := f.draftStorageKey()
 	return a.Steps.SendStep(name, func(files []task.File) error {
 		err := f.action.sendWithFiles(text, files)
 		if err == nil {

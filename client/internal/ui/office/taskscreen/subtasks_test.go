@@ -22,7 +22,8 @@ func fakeWithSubtasks() *screentest.Fake {
 	}
 	nam := task.Party{Person: "nam", Name: "Nguyễn Hoài Nam", Position: "Chánh Văn phòng"}
 	late := part("p2", "Lập dự toán kinh phí chuyển đổi số", "2026-11-19", sampleDirector, task.Accepted)
-	late.Overdue, late.DaysFromDeadline = true, 2
+	late.Overdue = true
+	late.DaysFromDeadline = 2
 	f.TaskBoard.AssignedByUser = append(f.TaskBoard.AssignedByUser, late,
 		part("p1", "Tổng hợp hiện trạng hạ tầng số của các xã, phường", "2026-12-10", nam, task.Accepted),
 		part("p3", "Lấy ý kiến các sở về dự thảo kế hoạch", "2026-12-18", nam, task.Open),
@@ -67,7 +68,8 @@ func TestAssignSubtask(t *testing.T) {
 	s.Tap(i18n.T("task.do.part"))
 	s.TypeText("Sở Tài chính lập dự toán")
 	s.Tap(i18n.T("task.give_now"))
-	if want := (tasks.TaskDraft{Description: "Sở Tài chính lập dự toán", Assignee: "ha", DueDate: "2026-12-31", Parent: "going"}); len(f.AssignedDrafts) != 1 || !slices.EqualFunc(f.AssignedDrafts, []tasks.TaskDraft{want}, sameTaskDraft) {
+	want := (tasks.TaskDraft{Description: "Sở Tài chính lập dự toán", Assignee: "ha", DueDate: "2026-12-31", Parent: "going"})
+	if len(f.AssignedDrafts) != 1 || !slices.EqualFunc(f.AssignedDrafts, []tasks.TaskDraft{want}, sameTaskDraft) {
 		t.Fatalf("%+v", f.AssignedDrafts)
 	}
 	if _, back := s.TopView().(*taskPage); !back {
@@ -88,7 +90,8 @@ func TestSubtaskCannotBeAssignedToParentTaskAssigner(t *testing.T) {
 	areaUnderTest(s).OpenTask("going")
 	s.TopView().(*taskPage).assignSubtask()
 	v := s.TopView().(*assignTaskForm)
-	if p := v.candidates.People; indexOfPerson(p, "khoi") >= 0 || indexOfPerson(p, screentest.SampleUser.ID) >= 0 || indexOfPerson(p, "nam") < 0 {
+	p := v.candidates.People
+	if indexOfPerson(p, "khoi") >= 0 || indexOfPerson(p, screentest.SampleUser.ID) >= 0 || indexOfPerson(p, "nam") < 0 {
 		t.Errorf("candidates = %+v", v.candidates.People)
 	}
 	s.TypeText("Góp ý trước ngày 15/12")

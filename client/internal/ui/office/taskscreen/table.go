@@ -40,7 +40,8 @@ func taskTable(all []tasks.TaskRow) ([]table.Column, []table.Row) {
 
 // stateCell names one of a few states, so that they can be filtered.
 func stateCell(r tasks.TaskRow) table.Cell {
-	key, kind := "task.going", widget.ChipNeutral
+	key := "task.going"
+	kind := widget.ChipNeutral
 	if _, ok := r.LastReturn(); ok {
 		key = "task.did.returned"
 	}
@@ -48,13 +49,16 @@ func stateCell(r tasks.TaskRow) table.Cell {
 	case r.HasUnsentCommand:
 		key = "state.unsent"
 	case r.State == task.Confirmed:
-		key, kind = "task.confirmed", widget.ChipPositive
+		key = "task.confirmed"
+		kind = widget.ChipPositive
 	case r.State == task.Withdrawn:
 		key = "task.withdrawn"
 	case r.Overdue:
-		key, kind = "task.late", widget.ChipNegative
+		key = "task.late"
+		kind = widget.ChipNegative
 	case r.NeedsAction:
-		key, kind = "task.waiting", widget.ChipWaiting
+		key = "task.waiting"
+		kind = widget.ChipWaiting
 	case r.State == task.Submitted:
 		key = "task.handed_in"
 	case r.State == task.Open:

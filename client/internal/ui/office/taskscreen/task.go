@@ -85,10 +85,12 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	objects = append(append(objects, asks...), v.detailsPanel())
 	buttons, menu := v.buttonsAndMenu(decision)
 	if r.IsReadOnly {
-		buttons, menu = nil, nil
+		buttons = nil
+		menu = nil
 	}
 	if buttons != nil && v.Shell.IsPhoneWidth() { // a fixed footer would leave too little space for the text
-		objects, buttons = slices.Insert(objects, firstPanel+1, fyne.CanvasObject(widget.NewWrappingRow(theme.Gap, buttons...))), nil
+		objects = slices.Insert(objects, firstPanel+1, fyne.CanvasObject(widget.NewWrappingRow(theme.Gap, buttons...)))
+		buttons = nil
 	}
 	slices.Reverse(buttons) // the filled button is last
 	objects = append(objects, v.subtaskSection()...)
@@ -112,12 +114,15 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 
 // formerAssigneeBanner explains a description that still names the former assignee, and lets the assigner reword it.
 func (v *taskPage) formerAssigneeBanner() []fyne.CanvasObject {
-	r, label, edit := v.data.Row, "", (func())(nil)
+	r := v.data.Row
+	label := ""
+	edit := (func())(nil)
 	if !r.DescriptionNamesFormerAssignee() {
 		return nil
 	}
 	if r.IsApprover && !r.IsFinished() {
-		label, edit = i18n.T("task.reword"), v.openTaskEditor
+		label = i18n.T("task.reword")
+		edit = v.openTaskEditor
 	}
 	return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, i18n.T("task.names_former", r.Assignee.Name), label, edit)}
 }
@@ -193,7 +198,8 @@ var historyStyleByEventKind = map[string]struct {
 func (v *taskPage) historyRow(p tasks.HistoryEntry) fyne.CanvasObject {
 	style, known := historyStyleByEventKind[p.Kind]
 	if !known { // an event kind from a newer server
-		style.icon, style.word = icons.Info, "task.did.other"
+		style.icon = icons.Info
+		style.word = "task.did.other"
 	}
 	who := p.AuthorName
 	if p.OnBehalfOfName != "" {
@@ -255,7 +261,9 @@ func (v *taskPage) assignSubtask() { v.openAssignTaskForm(v.Assign.NewSubtask(v.
 
 // subtaskSection lists the subtasks with their assignees and progress.
 func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
-	parts, done, all := v.data.Related.Subtasks, 0, 0
+	parts := v.data.Related.Subtasks
+	done := 0
+	all := 0
 	if len(parts) == 0 {
 		return nil
 	}

@@ -39,14 +39,17 @@ func fakeWithTasks() *screentest.Fake {
 		return tasks.TaskRow{IsAssignee: true, Overdue: late, DaysFromDeadline: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: sampleChair, Assignee: currentUser, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -20), UpdatedAt: screentest.SampleMeetingTime}}
 	}
 	fresh := mine("new", "Chủ trì rà soát phương án sắp xếp, xử lý trụ sở dôi dư sau khi sắp xếp đơn vị hành chính, báo cáo Ủy ban nhân dân tỉnh", "2026-12-11", task.Open, 14, false)
-	fresh.NeedsAction, fresh.HasUnseenChange = true, true
+	fresh.NeedsAction = true
+	fresh.HasUnseenChange = true
 	given := func(id, what, due string, state task.State) tasks.TaskRow {
 		return tasks.TaskRow{IsApprover: true, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: currentUser, Assignee: sampleDirector, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -9), UpdatedAt: screentest.SampleMeetingTime}}
 	}
 	judge := given("judge", "Hoàn thiện dự toán ngân sách năm 2027 theo ý kiến tại phiên họp", "2026-11-24", task.Submitted)
-	judge.NeedsAction, judge.Result = true, task.HistoryStep{Files: []task.File{{Hash: "h", Name: "Tờ trình 131.pdf", Pages: 27}}, ID: "h1", Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.SampleMeetingTime, Text: "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC."}
+	judge.NeedsAction = true
+	judge.Result = task.HistoryStep{Files: []task.File{{Hash: "h", Name: "Tờ trình 131.pdf", Pages: 27}}, ID: "h1", Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.SampleMeetingTime, Text: "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC."}
 	asks := given("asks", "Báo cáo tình hình giải ngân vốn đầu tư công của các xã, phường", "2026-11-27", task.Accepted)
-	asks.NeedsAction, asks.DaysFromDeadline = true, 4
+	asks.NeedsAction = true
+	asks.DaysFromDeadline = 4
 	asks.Extension = task.RequestToAssigner{ID: "w1", By: "ha", At: screentest.SampleMeetingTime, Due: "2026-12-04", Text: "Còn 12 xã chưa gửi số liệu."}
 	theirs := given("theirs", "Lập danh mục dự án trọng điểm", "2026-12-18", task.Accepted)
 	theirs.DaysFromDeadline = 19
@@ -98,7 +101,8 @@ func taskScreenCases() map[string]taskScreenCase {
 	upright := fyne.NewSize(800, 1280)
 	nobody := func() *screentest.Fake {
 		f := screentest.SignedInFake()
-		f.TaskBoard, f.MayAssign = tasks.Board{Loaded: true}, true
+		f.TaskBoard = tasks.Board{Loaded: true}
+		f.MayAssign = true
 		return f
 	}
 	gives := func() *screentest.Fake {
@@ -108,8 +112,11 @@ func taskScreenCases() map[string]taskScreenCase {
 	}
 	away := func() *screentest.Fake {
 		f := fakeWithTasks()
-		f.MeetingsView.Status.ConnState, f.MeetingsView.Status.PendingCommands = session.ConnOffline, 1
-		f.TaskBoard.AssignedToUser[0].State, f.TaskBoard.AssignedToUser[0].NeedsAction, f.TaskBoard.AssignedToUser[0].HasUnsentCommand = task.Accepted, false, true
+		f.MeetingsView.Status.ConnState = session.ConnOffline
+		f.MeetingsView.Status.PendingCommands = 1
+		f.TaskBoard.AssignedToUser[0].State = task.Accepted
+		f.TaskBoard.AssignedToUser[0].NeedsAction = false
+		f.TaskBoard.AssignedToUser[0].HasUnsentCommand = true
 		return f
 	}
 	return map[string]taskScreenCase{
@@ -133,7 +140,8 @@ func taskScreenCases() map[string]taskScreenCase {
 		}},
 		"task-conclusion": {upright, screentest.VietnameseOptions(1), func() *screentest.Fake {
 			f := screentest.FakeWithConclusion(screentest.SampleConclusion)
-			f.MayAssign, f.SuggestedDrafts = true, []tasks.TaskDraft{{Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.", Assignee: "ha", DueDate: "2026-12-10", Assigner: "khoi"}}
+			f.MayAssign = true
+			f.SuggestedDrafts = []tasks.TaskDraft{{Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.", Assignee: "ha", DueDate: "2026-12-10", Assigner: "khoi"}}
 			return f
 		}, func(s *screentest.Harness) { screentest.ScreensOf[*minutesscreen.Area](s).OpenConclusion("m", "i2") }},
 		"task-write-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, setupThatOpensActionForm("late", changeDueDateAction)},
@@ -193,7 +201,8 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 // behalf of the chair.
 func TestAssignTaskFromConclusion(t *testing.T) {
 	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
-	f.MayAssign, f.SuggestedDrafts = true, []tasks.TaskDraft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", DueDate: "2026-12-10", Assigner: "khoi"}}
+	f.MayAssign = true
+	f.SuggestedDrafts = []tasks.TaskDraft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", DueDate: "2026-12-10", Assigner: "khoi"}}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	screentest.ScreensOf[*minutesscreen.Area](s).OpenConclusion("m", "i2")
 	s.Tap(f.SuggestedDrafts[0].Description)
@@ -296,13 +305,16 @@ func TestTaskActionIsSentAfterUploadsFinish(t *testing.T) {
 
 // A task update produces one toast and one system notification. While a ballot is open, the user is not notified yet.
 func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
-	f, o, reported := fakeWithTasks(), screentest.VietnameseOptions(1), []string(nil)
+	f := fakeWithTasks()
+	o := screentest.VietnameseOptions(1)
+	reported := []string(nil)
 	o.ShowSystemNotification = func(_, text string) { reported = append(reported, text) }
 	s := screentest.New(t, f, o, screentest.TabletSize)
 	f.Alerts.ChangedTasks = f.TaskBoard.AssignedToUser[:1]
 	s.Update()
 	s.Update()
-	if want := i18n.T("task.arrived", taskTitle(f.TaskBoard.AssignedToUser[0].Task)); len(reported) != 1 || reported[0] != want || !s.ShowsText(want) {
+	want := i18n.T("task.arrived", taskTitle(f.TaskBoard.AssignedToUser[0].Task))
+	if len(reported) != 1 || reported[0] != want || !s.ShowsText(want) {
 		t.Errorf("notifications: %q", reported)
 	}
 	f.Alerts.Reminders = make([]tasks.Reminder, 3)
@@ -319,8 +331,12 @@ func TestTaskBoardFilters(t *testing.T) {
 	s.Tap(i18n.T("task.given"))
 	v := s.TopView().(*tasksPage).assigned
 	v.searchField.SetText("ngân sách")
-	v.updateQuery(func(a *tasks.AssignedTaskQuery) { a.GroupBy, a.Status = tasks.ByUnit, tasks.FilterLate })
-	if want := (tasks.AssignedTaskQuery{Status: tasks.FilterLate, GroupBy: tasks.ByUnit, Search: "ngân sách"}); s.Fake.Query != want || !s.ShowsText("Sở Tài chính") {
+	v.updateQuery(func(a *tasks.AssignedTaskQuery) {
+		a.GroupBy = tasks.ByUnit
+		a.Status = tasks.FilterLate
+	})
+	want := (tasks.AssignedTaskQuery{Status: tasks.FilterLate, GroupBy: tasks.ByUnit, Search: "ngân sách"})
+	if s.Fake.Query != want || !s.ShowsText("Sở Tài chính") {
 		t.Errorf("query = %+v", s.Fake.Query)
 	}
 }
@@ -350,16 +366,19 @@ func TestDueDateCannotBeInThePast(t *testing.T) {
 	f := fakeWithTasks()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	setupThatOpensActionForm("late", changeDueDateAction)(s)
-	form, today := s.TopView().(*taskForm), f.TaskMonthCalendar(time.Time{}).TodayDate
+	form := s.TopView().(*taskForm)
+	today := f.TaskMonthCalendar(time.Time{}).TodayDate
 	before := form.dueDate
 	s.Choose(i18n.T("task.due_label"), "1")
 	if form.dueDate != before {
 		t.Errorf("picked %s on %s", form.dueDate, today)
 	}
-	if s.Choose(i18n.T("task.due_label"), "30"); form.dueDate != today[:8]+"30" {
+	s.Choose(i18n.T("task.due_label"), "30")
+	if form.dueDate != today[:8]+"30" {
 		t.Errorf("picked %s on %s", form.dueDate, today)
 	}
-	if s.Choose(i18n.T("task.due_label"), i18n.T("task.no_due")); form.dueDate != "" {
+	s.Choose(i18n.T("task.due_label"), i18n.T("task.no_due"))
+	if form.dueDate != "" {
 		t.Errorf("the due date %s stays", form.dueDate)
 	}
 }

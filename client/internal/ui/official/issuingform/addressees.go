@@ -16,7 +16,8 @@ func namesOf(all []protocol.Addressee, matches func(protocol.Addressee) bool) (c
 		if !matches(a) {
 			continue
 		}
-		if count++; count <= maxNames {
+		count++
+		if count <= maxNames {
 			names = i18n.Join(", ", names, a.Name)
 		}
 	}
@@ -37,7 +38,8 @@ func AddresseesText(all []protocol.Addressee, mail bool) string {
 		return text
 	}
 	missing, names := namesOf(all, func(a protocol.Addressee) bool { return !a.HasAddress })
-	if text += "\n" + i18n.T("issuing.addressees_mailed", count-missing); missing > 0 {
+	text += "\n" + i18n.T("issuing.addressees_mailed", count-missing)
+	if missing > 0 {
 		text += "\n" + i18n.T("issuing.email_missing", missing, names)
 	}
 	return text

@@ -157,9 +157,11 @@ func (e *Editor) setCapacity(capacity []org.CapacityLine) {
 func (e *Editor) addCapacityFields(capacity []org.CapacityLine) {
 	lines := capacityLines(capacity)
 	for i, line := range lines {
-		authorities, titleKey := []org.Authority{org.OnBehalfOf, org.AsDeputy, org.ByOrder, org.ByAuthorization}, "issuer.ground_title"
+		authorities := []org.Authority{org.OnBehalfOf, org.AsDeputy, org.ByOrder, org.ByAuthorization}
+		titleKey := "issuer.ground_title"
 		if i == len(lines)-1 {
-			authorities, titleKey = []org.Authority{org.OwnOffice, org.Acting}, "issuer.own_title"
+			authorities = []org.Authority{org.OwnOffice, org.Acting}
+			titleKey = "issuer.own_title"
 		}
 		if !slices.Contains(authorities, line.Authority) {
 			line.Authority = authorities[0]

@@ -86,7 +86,8 @@ func (a *Area) openDocument(key documentKey, page int, subscribes bool) {
 	}
 	v := &officialPage{hasSubscribed: subscribes}
 	v.document = a.newDocument(key, func() bool { return a.Shell.TopView() == shell.View(v) })
-	v.firstPage, v.onRemoved = page, a.Shell.Pop
+	v.firstPage = page
+	v.onRemoved = a.Shell.Pop
 	a.Shell.Push(v)
 }
 

@@ -159,7 +159,8 @@ func (s *autosaver) sync() {
 // onResponse returns a callback that runs handle, unless the user has signed out.
 func (s *autosaver) onResponse(handle func(protocol.OfficialText, error)) func(protocol.OfficialText, error) {
 	return func(t protocol.OfficialText, err error) {
-		if s.busy = false; s.isActive() {
+		s.busy = false
+		if s.isActive() {
 			if err == nil && !reflect.DeepEqual(t, s.serverText) {
 				s.serverText = t
 				s.textVersion++
@@ -172,7 +173,8 @@ func (s *autosaver) onResponse(handle func(protocol.OfficialText, error)) func(p
 }
 
 func (s *autosaver) handleText(t protocol.OfficialText, err error) {
-	if s.err = err; err != nil {
+	s.err = err
+	if err != nil {
 		s.retryLater()
 		return
 	}

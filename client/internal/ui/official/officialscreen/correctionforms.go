@@ -50,7 +50,8 @@ func (f *correctionForm) footer(submit func(reason string) error) fyne.CanvasObj
 		f.errorText = i18n.ErrorMessage(err)
 		f.Shell.Redraw()
 	}
-	f.reason.OnSubmitted, f.reason.OnCancelled = func(string) { save() }, f.Shell.Pop
+	f.reason.OnSubmitted = func(string) { save() }
+	f.reason.OnCancelled = f.Shell.Pop
 	var above []fyne.CanvasObject
 	if f.errorText != "" {
 		above = append(above, widget.NewBanner(widget.BannerError, f.errorText, "", nil))
@@ -131,7 +132,8 @@ func (f *attendanceForm) Draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{
 		widget.NewText(display.JoinWithDots(i18n.T("correct.sitting", x.Number), form.FormatDate(x.Started), form.FormatTimeOfDay(x.Started)+" – "+form.FormatTimeOfDay(x.Ended)), widget.StyleStrong),
 		input.NewChoice(labels, f.selected, func(i int) {
-			f.selected, f.errorText = i, ""
+			f.selected = i
+			f.errorText = ""
 			f.Shell.Refresh()
 		}),
 	}
@@ -191,7 +193,8 @@ func (f *attendanceForm) parseTime(field *input.TextField, original time.Time) (
 	minute, valid := form.ParseTimeOfDay(typed)
 	field.SetError(form.ValidateTimeOfDay(typed))
 	earliest := f.sitting.Started.Add(-meeting.CheckInWindow).Local()
-	if at = time.Date(earliest.Year(), earliest.Month(), earliest.Day(), 0, minute, 0, 0, time.Local); at.Before(earliest) {
+	at = time.Date(earliest.Year(), earliest.Month(), earliest.Day(), 0, minute, 0, 0, time.Local)
+	if at.Before(earliest) {
 		at = at.AddDate(0, 0, 1)
 	}
 	return at, valid

@@ -65,7 +65,8 @@ func TestCorrectAttendanceFromEditor(t *testing.T) {
 	f := fakeWithFactsToCorrect()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	openAttendanceForm(s)
-	f.RecordedCommands, f.CommandErr = nil, &meeting.Refusal{Code: meeting.PersonVoted}
+	f.RecordedCommands = nil
+	f.CommandErr = &meeting.Refusal{Code: meeting.PersonVoted}
 	chooseOption(s, 2)
 	fillField(s, "correct.excuse", "Ốm")
 	fillField(s, "correct.reason", "Nhầm")

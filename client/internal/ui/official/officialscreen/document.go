@@ -113,7 +113,8 @@ func (v *document) replaceFile(before officialdocs.View) {
 		return
 	}
 	v.pages = v.EmbedReader(v.readerOptions(v.firstPage))
-	v.showsPDF, v.firstPage = v.firstPage > 0 || !v.view.Viewer.IsSecretary || v.view.Step == official.StepApprove, 0
+	v.showsPDF = v.firstPage > 0 || !v.view.Viewer.IsSecretary || v.view.Step == official.StepApprove
+	v.firstPage = 0
 }
 
 func fileOf(t officialdocs.Target, title string) reader.File {
@@ -127,7 +128,8 @@ func (v *document) readerOptions(page int) display.ReaderOptions {
 		o.Marks = o.Marks.Apply(ink.StrokeAdded{Stroke: s}, "", time.Time{})
 	}
 	if pages := v.view.MarkedPages(); len(pages) > 0 {
-		o.File.Hash, o.FirstPage = v.view.MarkedHash, cmp.Or(page, pages[0])
+		o.File.Hash = v.view.MarkedHash
+		o.FirstPage = cmp.Or(page, pages[0])
 	}
 	return o
 }
@@ -152,7 +154,8 @@ func (v *document) read(page int) {
 		v.OpenReader(v.readerOptions(page))
 		return
 	}
-	if v.showPDF(true); page > 0 && v.pages != nil {
+	v.showPDF(true)
+	if page > 0 && v.pages != nil {
 		v.pages.ShowPage(page)
 	}
 }
@@ -253,9 +256,11 @@ func (v *document) buildProgress() (out []fyne.CanvasObject) {
 		return nil
 	}
 	stage := func(key string, done bool, detail string) {
-		icon, color := icons.Circle, theme.SecondaryTextColor
+		icon := icons.Circle
+		color := theme.SecondaryTextColor
 		if done {
-			icon, color = icons.CircleCheck, theme.PositiveColor
+			icon = icons.CircleCheck
+			color = theme.PositiveColor
 		}
 		lines := []fyne.CanvasObject{widget.NewText(i18n.T(key), widget.StyleBody)}
 		if detail != "" {

@@ -19,12 +19,15 @@ func screensUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf
 // fakeClosedMeeting returns a fake whose user is the secretary of a closed meeting.
 func fakeClosedMeeting() *screentest.Fake {
 	f := screentest.SignedInFake()
-	f.MeetingView.Phase, f.MeetingView.IsSecretary = meeting.Closed, true
+	f.MeetingView.Phase = meeting.Closed
+	f.MeetingView.IsSecretary = true
 	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
-	f.MeetingView.Items[1].Restricted, f.MeetingView.Items[1].CanReadDocuments = true, true
+	f.MeetingView.Items[1].Restricted = true
+	f.MeetingView.Items[1].CanReadDocuments = true
 	f.MeetingsView.CanCreate = true
 	item := f.MeetingView.Items[1]
-	f.Official.User, f.Official.State = secretaryID, meeting.State{Phase: meeting.Closed, Agenda: []meeting.ItemID{item.ID},
+	f.Official.User = secretaryID
+	f.Official.State = meeting.State{Phase: meeting.Closed, Agenda: []meeting.ItemID{item.ID},
 		People:   map[meeting.PersonID]meeting.Participant{secretaryID: {Roles: []meeting.Role{meeting.Secretary}}},
 		Items:    map[meeting.ItemID]meeting.AgendaItem{item.ID: {ID: item.ID, Number: item.Number, Restricted: true, Audience: []meeting.PersonID{secretaryID}}},
 		Contents: map[meeting.ItemID]meeting.Content{item.ID: {Details: meeting.ItemDetails{Title: item.Title}}}}
@@ -39,7 +42,8 @@ func installDesk(s *screentest.Harness) {
 	screensUnderTest(s).afterFunc = func(time.Duration, func()) func() { return func() {} }
 	page := screentest.ScreensOf[*agendascreen.Area](s)
 	create := page.NewDeskTab[agendascreen.TabDocuments]
-	page.NewDesk, page.NewDeskTab[agendascreen.TabDocuments] = screentest.NewEmptyDesk, func(id string, show func()) pane.Tab {
+	page.NewDesk = screentest.NewEmptyDesk
+	page.NewDeskTab[agendascreen.TabDocuments] = func(id string, show func()) pane.Tab {
 		lastTab = create(id, show).(*tab)
 		return lastTab
 	}

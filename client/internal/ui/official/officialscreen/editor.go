@@ -40,7 +40,10 @@ type editor struct {
 }
 
 func (a *Area) newEditor(saver *autosaver, notices fyne.CanvasObject) *editor {
-	saver.editorOpen, saver.loaded, saver.stale, saver.err = true, false, true, nil
+	saver.editorOpen = true
+	saver.loaded = false
+	saver.stale = true
+	saver.err = nil
 	return &editor{Area: a, saver: saver, notices: notices, root: pane.NewSpaceFillingComponent()}
 }
 
@@ -58,12 +61,14 @@ func (v *editor) refresh(pendingCommands int, isCramped bool) {
 	if pendingCommands < v.pendingCommands || s.stale && s.err == nil { // a correction or a conclusion may have reached the server
 		s.reload()
 	}
-	v.pendingCommands, v.isCramped = pendingCommands, isCramped
+	v.pendingCommands = pendingCommands
+	v.isCramped = isCramped
 	model := "loaded"
 	if !s.loaded {
 		model = device.ErrorCode(s.err)
 	}
-	if v.root.RebuildIfChanged([]any{model, isCramped}, v.build); s.loaded {
+	v.root.RebuildIfChanged([]any{model, isCramped}, v.build)
+	if s.loaded {
 		v.update()
 	}
 }
@@ -77,10 +82,15 @@ func (v *editor) build() fyne.CanvasObject {
 		return pane.ScrollColumn(widget.NewText(i18n.T("common.loading"), widget.StyleSecondary), v.notices)
 	}
 	if v.text == nil || v.drawnWith != pane.CurrentDisplaySettings() {
-		v.text, v.open, v.drawnWith = newRowList(), nil, pane.CurrentDisplaySettings()
+		v.text = newRowList()
+		v.open = nil
+		v.drawnWith = pane.CurrentDisplaySettings()
 	}
-	v.review, v.status, v.shownRevision = pane.NewComponent(), widget.NewText("", widget.StyleSecondary), -1
-	v.footer, v.frame = widget.Column(6, v.review.Object(), v.notices, v.status), v.text.view
+	v.review = pane.NewComponent()
+	v.status = widget.NewText("", widget.StyleSecondary)
+	v.shownRevision = -1
+	v.footer = widget.Column(6, v.review.Object(), v.notices, v.status)
+	v.frame = v.text.view
 	if !v.isCramped {
 		box := widget.NewTightPanel(v.text.view).WithColors(theme.CardBackground, theme.BorderColor)
 		v.frame = widget.NewTopMiddleBottomLayout(nil, widget.WithPadding(16, 0, box), widget.WithPadding(16, 6, v.footer))
@@ -102,7 +112,8 @@ func (v *editor) update() {
 	if v.shownRevision != v.saver.revision {
 		v.updateRows()
 	}
-	toReview, status := v.countToReview(), v.statusText()
+	toReview := v.countToReview()
+	status := v.statusText()
 	changed := v.status.Text() != status
 	v.status.SetText(status)
 	if v.review.RebuildIfChanged(toReview, func() fyne.CanvasObject { return v.buildReviewBanner(toReview) }) || changed {
@@ -135,7 +146,8 @@ func (v *editor) updateRows() {
 
 func (v *editor) statusText() string {
 	unsaved := v.saver.edits.HasUnsaved()
-	switch v.hasSaved = v.hasSaved || unsaved; {
+	v.hasSaved = v.hasSaved || unsaved
+	switch {
 	case unsaved && (v.saver.err != nil || slices.ContainsFunc(v.passages, func(p minutes.Passage) bool { return p.Conflict || p.ErrorCode != "" })):
 		return i18n.T("editor.kept")
 	case unsaved:

@@ -112,9 +112,15 @@ func (r *textServer) store(c protocol.PassageChange) {
 		p.GeneratedText = p.Text
 	}
 	r.changes++
-	p.Text, p.At, p.ETag, p.SourceChanged = strings.TrimSpace(c.Text), screentest.SampleMeetingTime, fmt.Sprint(r.changes), p.SourceChanged && c.Unreviewed
+	p.Text = strings.TrimSpace(c.Text)
+	p.At = screentest.SampleMeetingTime
+	p.ETag = fmt.Sprint(r.changes)
+	p.SourceChanged = p.SourceChanged && c.Unreviewed
 	if c.Undo {
-		p.Text, p.GeneratedText, p.At, p.SourceChanged = p.GeneratedText, "", time.Time{}, false
+		p.Text = p.GeneratedText
+		p.GeneratedText = ""
+		p.At = time.Time{}
+		p.SourceChanged = false
 	}
 	at := slices.IndexFunc(r.text.Passages, func(x protocol.Passage) bool { return x.ID == c.ID })
 	if at < 0 {
@@ -238,7 +244,8 @@ func TestEditsSurviveBadNetworkLeavingAndRestart(t *testing.T) {
 	s.server.dropReplies = true
 	s.TypeText(" Một")
 	s.fireTimer()
-	s.server.dropReplies, s.server.offline = false, true
+	s.server.dropReplies = false
+	s.server.offline = true
 	s.TypeText(" Hai")
 	s.fireTimer()
 	s.wantShown(i18n.T("editor.kept"))
@@ -257,7 +264,8 @@ func TestEditsSurviveBadNetworkLeavingAndRestart(t *testing.T) {
 	s.TypeText(" Ba")
 	s.Pop()
 	s.RunQueuedWork()
-	screensUnderTest(s.Harness).autosavers, s.server.offline = nil, false // as after a restart
+	screensUnderTest(s.Harness).autosavers = nil
+	s.server.offline = false // as after a restart
 	s.reopen()
 	s.wantStored("chair", chairText+" Một Hai Ba")
 }
@@ -272,7 +280,8 @@ func TestConcurrentEditKeepsBothTextsUntilUserChooses(t *testing.T) {
 		s.server.store(protocol.PassageChange{ID: "chair", Text: "Chủ tọa: người khác."})
 		s.fireTimer()
 		s.wantStored("chair", "Chủ tọa: người khác.")
-		if s.wantShown("Chủ tọa: người khác."); s.editor().open.field.Text() != chairText+" Một" {
+		s.wantShown("Chủ tọa: người khác.")
+		if s.editor().open.field.Text() != chairText+" Một" {
 			t.Errorf("%s: the typed text is lost", choice)
 		}
 		s.tap(choice)

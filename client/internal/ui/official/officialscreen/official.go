@@ -29,7 +29,8 @@ type officialPage struct {
 func (v *officialPage) Model() any { return v.load() }
 
 func (v *officialPage) Close() {
-	if v.closePages(); v.hasSubscribed {
+	v.closePages()
+	if v.hasSubscribed {
 		v.Device.LeaveMeeting(v.meetingID)
 	}
 }

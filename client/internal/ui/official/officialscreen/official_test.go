@@ -47,9 +47,13 @@ func must(err error) {
 // is not approved.
 func fakeWithOfficialDocuments() *screentest.Fake {
 	f := fakeClosedMeeting()
-	f.Doc, f.MeetingView.IsChair, f.MeetingView.Items[1].Restricted = &screentest.FakeDocument{PageCount: 3}, false, false
+	f.Doc = &screentest.FakeDocument{PageCount: 3}
+	f.MeetingView.IsChair = false
+	f.MeetingView.Items[1].Restricted = false
 	o := &f.Official
-	o.User, o.State, o.Roster = secretaryID, meeting.State{}, roster.State{Org: org.Apply(org.State{}, official.Office{Level: official.Commune, Place: "Tân Minh"}.Propose(org.State{}))}
+	o.User = secretaryID
+	o.State = meeting.State{}
+	o.Roster = roster.State{Org: org.Apply(org.State{}, official.Office{Level: official.Commune, Place: "Tân Minh"}.Propose(org.State{}))}
 	o.Signers = official.Signers{Secretary: official.Signer{Person: secretaryID, Name: "Trần Thu Vân"}, Chair: official.Signer{Person: chairID, Name: "Trần Minh Khôi"}}
 	for _, cmd := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: f.MeetingView.Title, Starts: screentest.SampleMeetingTime}, Creator: meeting.Participant{Person: secretaryID, Name: "Trần Thu Vân"}},
@@ -126,7 +130,9 @@ func fakeAfter(user meeting.PersonID, stages ...stage) func() *screentest.Fake {
 		f := fakeWithOfficialDocuments()
 		advance(&f.Official, stages...)
 		f.AvailableSigningMethods = []signing.Method{signing.Token}
-		f.Official.User, f.MeetingView.IsSecretary, f.MeetingView.IsChair = user, user == secretaryID, user == chairID
+		f.Official.User = user
+		f.MeetingView.IsSecretary = user == secretaryID
+		f.MeetingView.IsChair = user == chairID
 		return f
 	}
 }
@@ -189,7 +195,8 @@ type clickCounter struct {
 func newClickCounter(t *testing.T, size fyne.Size, canSign bool) clickCounter {
 	f := fakeWithOfficialDocuments()
 	running := &f.MeetingsView.Running[0]
-	running.Roles, f.Official.CanMail = []meeting.Role{meeting.Secretary}, true
+	running.Roles = []meeting.Role{meeting.Secretary}
+	f.Official.CanMail = true
 	if canSign {
 		// Nobody has signed on this computer before, and all three tokens are plugged in.
 		f.AvailableSigningMethods = []signing.Method{signing.Token, signing.KeyFile, signing.SignService}
@@ -203,7 +210,8 @@ func newClickCounter(t *testing.T, size fyne.Size, canSign bool) clickCounter {
 	c.OpenAgenda("m")
 	c.Update()
 	running.Phase = meeting.Closed
-	f.MeetingsView.Running, f.MeetingsView.Past = nil, []agenda.MeetingRow{*running}
+	f.MeetingsView.Running = nil
+	f.MeetingsView.Past = []agenda.MeetingRow{*running}
 	c.Update()
 	return c
 }
@@ -239,7 +247,9 @@ func (c clickCounter) signWithToken(buttonKey string, role official.SignerRole) 
 func (c clickCounter) comeBackAs(person meeting.PersonID) {
 	c.T.Helper()
 	o := &c.Fake.Official
-	o.User, c.Fake.MeetingView.IsSecretary, c.Fake.MeetingsView.Past[0].Roles = person, person == secretaryID, nil
+	o.User = person
+	c.Fake.MeetingView.IsSecretary = person == secretaryID
+	c.Fake.MeetingsView.Past[0].Roles = nil
 	o.Entries = []officialdocs.InboxEntry{{Row: o.Document("m", minutesRef).Row, MeetingTitle: "Phiên họp"}}
 	c.ResetToFirstView()
 	c.Update()
@@ -292,7 +302,8 @@ func TestSecretaryIsTakenToTheDocumentsOnlyOnce(t *testing.T) {
 		t.Errorf("closing leads to the tab %q", page.Tab())
 	}
 	page.ShowTab(agendascreen.TabAgenda)
-	if c.Update(); page.Tab() != agendascreen.TabAgenda {
+	c.Update()
+	if page.Tab() != agendascreen.TabAgenda {
 		t.Error("the secretary cannot leave the documents")
 	}
 }
@@ -318,7 +329,8 @@ func TestApprovingNeedsTheCurrentPDFAndTheServer(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := fakeAfter(chairID, submitted)()
 			spoil(f)
-			if s := startOnMinutes(t, func() *screentest.Fake { return f }); isEnabled(s, "issuing.approve") || !isEnabled(s, "issuing.return") {
+			s := startOnMinutes(t, func() *screentest.Fake { return f })
+			if isEnabled(s, "issuing.approve") || !isEnabled(s, "issuing.return") {
 				t.Error("want approving disabled and returning enabled")
 			}
 		})
@@ -394,7 +406,8 @@ func TestSubmissionWaitsForUnsavedEdits(t *testing.T) {
 	}
 	s.server.offline = false
 	pressNext(s.Harness, i18n.T("issuing.submit"))
-	if s.wantStored("chair", chairText+" Một"); latestMinutes(s.Harness).State != official.Submitted {
+	s.wantStored("chair", chairText+" Một")
+	if latestMinutes(s.Harness).State != official.Submitted {
 		t.Error("the minutes were not submitted after the edit was saved")
 	}
 }
@@ -411,7 +424,8 @@ func TestIssueWithoutMail(t *testing.T) {
 
 func TestConclusionsCanBeWrittenAfterClosing(t *testing.T) {
 	f := fakeAfter(secretaryID)()
-	f.ConclusionView.CanWrite, f.MeetingView.Items = true, f.MeetingView.Items[:1] // discussed, without a conclusion
+	f.ConclusionView.CanWrite = true
+	f.MeetingView.Items = f.MeetingView.Items[:1] // discussed, without a conclusion
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	expectText(s, i18n.T("conclusion.write"))
@@ -504,9 +518,11 @@ func TestRefusedUploadIsExplainedAndCanBeRepeated(t *testing.T) {
 }
 
 func TestAScanIsOneFile(t *testing.T) {
-	s, allowsSeveral := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved, numbered)), true
+	s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved, numbered))
+	allowsSeveral := true
 	s.Options.PickFiles = func(multiple bool, _ func([]desk.File)) { allowsSeveral = multiple }
-	if press(s, "issuing.attach_scan"); allowsSeveral {
+	press(s, "issuing.attach_scan")
+	if allowsSeveral {
 		t.Error("the chooser offers several files, of which only the first would be attached")
 	}
 }

@@ -60,7 +60,8 @@ func (v *document) buildButtons(actions []officialdocs.Action, fillFirst bool) (
 		if !v.supports(a) {
 			continue
 		}
-		kind, spec := widget.ButtonTinted, actionButtons[a]
+		kind := widget.ButtonTinted
+		spec := actionButtons[a]
 		if fillFirst && len(out) == 0 {
 			kind = widget.ButtonFilled
 		}
@@ -122,7 +123,8 @@ func (v *document) fileActions() (out []widget.MenuItem) {
 		}})
 	}
 	add("official.draft_pdf", "pdf", false)
-	if add("official.draft_word", "docx", false); m.HasTemplate && m.Ref.Key == "" {
+	add("official.draft_word", "docx", false)
+	if m.HasTemplate && m.Ref.Key == "" {
 		add("official.word_own", "docx", true)
 	}
 	return out
@@ -166,7 +168,8 @@ func (v *document) startRequest(busyKey string) func(error) {
 	v.Shell.Update()
 	return func(err error) {
 		mainthread.DoAfterTap(func() {
-			if v.busyKey = ""; err != nil {
+			v.busyKey = ""
+			if err != nil {
 				v.failure = failureText(err)
 				v.scroll.ScrollToTop()
 			}
@@ -268,11 +271,14 @@ func (v *document) issueWithoutMail() { v.confirmIssue(false) }
 
 // confirmIssue asks before issuing, which cannot be undone.
 func (v *document) confirmIssue(mail bool) {
-	t, label := v.view.Target, i18n.T("issuing.issue")
-	if mail = mail && v.view.CanMail; mail {
+	t := v.view.Target
+	label := i18n.T("issuing.issue")
+	mail = mail && v.view.CanMail
+	if mail {
 		label = i18n.T("issuing.issue_and_mail")
 	}
-	help, changed := i18n.JoinWithDots(v.Title(), numberText(v.view.Row)), v.view.ChangedSinceApproval
+	help := i18n.JoinWithDots(v.Title(), numberText(v.view.Row))
+	changed := v.view.ChangedSinceApproval
 	if v.view.HasScan {
 		help = i18n.Join("\n\n", help, i18n.Join(" ", scanWarning(v.view), i18n.T("issuing.issue_check_scan")))
 	}

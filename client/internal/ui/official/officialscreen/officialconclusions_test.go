@@ -23,11 +23,13 @@ func TestSecretaryAddsConfiguresAndRemovesADocument(t *testing.T) {
 	press(s, "common.save")
 	screentest.FindAll[*input.DropDown](s)[0].Tapped(nil) // the issuer
 	press(s, "common.save")
-	if all := s.Fake.Official.State.Official; len(all) != 1 || all[0].Settings.Statistics.From == "" || all[0].Settings.Issuing.Symbol != "BC-UBND" {
+	all := s.Fake.Official.State.Official
+	if len(all) != 1 || all[0].Settings.Statistics.From == "" || all[0].Settings.Issuing.Symbol != "BC-UBND" {
 		t.Fatalf("documents: %+v", all)
 	}
 	choose(s, "issuing.remove")
-	if press(s, "issuing.remove"); len(s.Fake.Official.State.Official) > 0 || lastTab.doc.ref != minutesRef {
+	press(s, "issuing.remove")
+	if len(s.Fake.Official.State.Official) > 0 || lastTab.doc.ref != minutesRef {
 		t.Error("the document is still there")
 	}
 }
@@ -35,7 +37,8 @@ func TestSecretaryAddsConfiguresAndRemovesADocument(t *testing.T) {
 func TestRestrictedItemNeedsMinutesOnlyIfItWasDiscussed(t *testing.T) {
 	o := &fakeAfter(secretaryID)().Official
 	for id, item := range o.State.Items {
-		item.Restricted, item.Audience = true, []meeting.PersonID{secretaryID}
+		item.Restricted = true
+		item.Audience = []meeting.PersonID{secretaryID}
 		o.State.Items[id] = item
 	}
 	steps := map[meeting.ItemID]official.Step{}
@@ -51,11 +54,13 @@ func TestNextStepIsInViewAfterTheStateChanges(t *testing.T) {
 	s := screentest.New(t, fakeAfter(secretaryID)(), screentest.VietnameseOptions(1), screentest.PhoneSize)
 	openMinutes(s)
 	scroll := s.TopView().(*officialPage).scroll
-	if scroll.ScrollToBottom(); scroll.Offset.Y == 0 {
+	scroll.ScrollToBottom()
+	if scroll.Offset.Y == 0 {
 		t.Fatal("the page is too short to scroll")
 	}
 	advance(&s.Fake.Official, submitted, returned)
-	if s.Update(); scroll.Offset.Y != 0 {
+	s.Update()
+	if scroll.Offset.Y != 0 {
 		t.Errorf("the page stays scrolled down by %v", scroll.Offset.Y)
 	}
 }

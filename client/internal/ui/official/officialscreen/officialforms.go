@@ -44,9 +44,11 @@ type stepForm struct {
 }
 
 func (v *stepForm) open(s *shell.Shell) {
-	v.shell, v.scroll = s, pane.NewScroll()
+	v.shell = s
+	v.scroll = pane.NewScroll()
 	for _, f := range v.fields {
-		f.OnSubmitted, f.OnCancelled = func(string) { v.submit() }, s.Pop
+		f.OnSubmitted = func(string) { v.submit() }
+		f.OnCancelled = s.Pop
 	}
 	s.Push(v)
 	if !v.isTextOptional {
@@ -120,10 +122,12 @@ func (v *document) openReturnForm() {
 	sent := marks
 	f := v.newRemarkForm("issuing.return", "issuing.return_reason", "issuing.return_help", "issuing.return",
 		func(t officialdocs.Target, reason string) error { return v.Official.Return(t, reason, sent...) })
-	if f.isTextOptional = len(marks) > 0; f.isTextOptional {
+	f.isTextOptional = len(marks) > 0
+	if f.isTextOptional {
 		f.help = i18n.T("issuing.return_marks_help")
 		f.choice = input.NewChoice([]string{i18n.T("issuing.send_marks"), i18n.T("issuing.keep_marks")}, 0, func(i int) {
-			sent, f.isTextOptional = [][]ink.Stroke{marks, nil}[i], i == 0
+			sent = [][]ink.Stroke{marks, nil}[i]
+			f.isTextOptional = i == 0
 		})
 	}
 	f.open(v.Shell)
@@ -139,7 +143,8 @@ func (v *document) openCorrectionForm() {
 
 // newRemarkForm returns a form that asks for a comment or a reason. The text is kept as a draft, so the user can go back to the PDF.
 func (v *document) newRemarkForm(titleKey, labelKey, helpKey, submitKey string, send func(officialdocs.Target, string) error) *stepForm {
-	t, field := v.view.Target, input.NewTextArea(i18n.T(labelKey), "", 5)
+	t := v.view.Target
+	field := input.NewTextArea(i18n.T(labelKey), "", 5)
 	draftKey := fmt.Sprintf("%s/%s/%s/%s/%s/%d", titleKey, t.Meeting, t.Ref.Type, t.Ref.Item, t.Ref.Key, t.Version)
 	f := &stepForm{title: i18n.T(titleKey), help: i18n.T(helpKey), submitLabel: i18n.T(submitKey), fields: []*input.TextField{field}, draft: pane.NewDraft(v.Shell.Drafts, draftKey, field)}
 	f.send = func(done func(error)) bool {
@@ -166,8 +171,10 @@ const (
 
 // openDeadlineForm asks until when the members may comment. For a draft, it also submits the document.
 func (v *document) openDeadlineForm() {
-	m, now := v.view, v.Agenda.Meeting(v.meetingID).Now
-	date, clock := input.NewTextField(i18n.T("issuing.deadline_date"), ""), input.NewTextField(i18n.T("issuing.deadline_time"), "")
+	m := v.view
+	now := v.Agenda.Meeting(v.meetingID).Now
+	date := input.NewTextField(i18n.T("issuing.deadline_date"), "")
+	clock := input.NewTextField(i18n.T("issuing.deadline_time"), "")
 	date.SetText(form.FormatDate(now.AddDate(0, 0, defaultCommentDays)))
 	clock.SetText(endOfOfficeHours)
 	if !m.CommentsUntil.IsZero() {
@@ -197,18 +204,27 @@ func (v *document) openDeadlineForm() {
 
 // openNumberForm takes the next number from the register, unless the user types another number or date.
 func (v *document) openNumberForm() {
-	m, now := v.view, v.Agenda.Meeting(v.meetingID).Now
+	m := v.view
+	now := v.Agenda.Meeting(v.meetingID).Now
 	f := &stepForm{title: i18n.T("issuing.number"), help: i18n.T("issuing.number_help"), submitLabel: i18n.T("issuing.number")}
-	serialHint, dateHint := official.Number{Serial: m.NextSerial}.Text(""), form.FormatDate(now)
+	serialHint := official.Number{Serial: m.NextSerial}.Text("")
+	dateHint := form.FormatDate(now)
 	if m.Number != "" {
-		f.title, f.help, f.submitLabel = i18n.T("issuing.change_number"), i18n.T("issuing.change_number_help"), i18n.T("common.save")
-		serialHint, dateHint = m.Number, datefmt.Date(m.Date)
+		f.title = i18n.T("issuing.change_number")
+		f.help = i18n.T("issuing.change_number_help")
+		f.submitLabel = i18n.T("common.save")
+		serialHint = m.Number
+		dateHint = datefmt.Date(m.Date)
 	} else if m.Step != official.StepNumber {
-		f.title, f.help = i18n.T("issuing.sign_on_paper"), i18n.T("issuing.sign_on_paper_help")+" "+f.help
+		f.title = i18n.T("issuing.sign_on_paper")
+		f.help = i18n.T("issuing.sign_on_paper_help") + " " + f.help
 	}
 	needsDate := m.Number == "" && v.Agenda.Meetings().Maintenance.Clock.Problem.IsDoubt()
 	if needsDate {
-		f.help, now, serialHint, dateHint = i18n.T("issuing.number_help_in_doubt"), clock.Now(), "", ""
+		f.help = i18n.T("issuing.number_help_in_doubt")
+		now = clock.Now()
+		serialHint = ""
+		dateHint = ""
 	}
 	last, lastYear := newLastSerialField(m)
 	if lastYear != 0 {
@@ -216,9 +232,12 @@ func (v *document) openNumberForm() {
 		if m.Number != "" {
 			advice = i18n.T("restored.number_own")
 		}
-		f.help, f.fields, serialHint = i18n.T("restored.number_help")+" "+advice, []*input.TextField{last}, m.Number
+		f.help = i18n.T("restored.number_help") + " " + advice
+		f.fields = []*input.TextField{last}
+		serialHint = m.Number
 	}
-	serial, date := input.NewTextField(i18n.T("issuing.number_serial"), serialHint), input.NewTextField(i18n.T("issuing.number_date"), dateHint)
+	serial := input.NewTextField(i18n.T("issuing.number_serial"), serialHint)
+	date := input.NewTextField(i18n.T("issuing.number_date"), dateHint)
 	f.fields = append(f.fields, serial, date)
 	if v.Agenda.Meetings().CanCreate {
 		register := widget.NewButton(i18n.T("register.title"), widget.ButtonTinted, v.OpenRegister)
@@ -228,14 +247,16 @@ func (v *document) openNumberForm() {
 		var n official.Number
 		lastSerial := protocol.LastSerial{Year: lastYear}
 		if lastSerial.Year != 0 {
-			if lastSerial.Serial = parseSerial(last.Text()); !require(lastSerial.Serial >= 0, last, i18n.T("restored.last_serial_bad")) {
+			lastSerial.Serial = parseSerial(last.Text())
+			if !require(lastSerial.Serial >= 0, last, i18n.T("restored.last_serial_bad")) {
 				return false
 			}
 		}
 		// An empty field would keep the number that came from the mistyped answer.
 		isCorrection := m.Number != "" && lastYear == m.StatedSerial.Year && lastSerial != m.StatedSerial
 		if strings.TrimSpace(serial.Text()) != "" || isCorrection {
-			if n.Serial = parseSerial(serial.Text()); !require(n.Serial >= 1, serial, i18n.T("issuing.number_bad", official.MaxSerial)) {
+			n.Serial = parseSerial(serial.Text())
+			if !require(n.Serial >= 1, serial, i18n.T("issuing.number_bad", official.MaxSerial)) {
 				return false
 			}
 		}

@@ -21,14 +21,16 @@ func TestChairReturnsADraftWithMarks(t *testing.T) {
 	s.RunQueuedWork()
 	s.Pop()
 
-	s.Fake.Official.User, s.Fake.InkView = secretaryID, annotations.InkView{}
+	s.Fake.Official.User = secretaryID
+	s.Fake.InkView = annotations.InkView{}
 	openMinutes(s)
 	v := s.TopView().(*officialPage)
 	expectText(s, i18n.T("issuing.marked_page", 2), i18n.T("reader.page_short", 2, 3))
 	if len(v.pages.PrivateStrokes()) != 1 || s.HasIconButton(i18n.T("reader.pen")) {
 		t.Error("the secretary does not get the marks read-only")
 	}
-	if press(s, "issuing.resubmit"); len(v.pages.PrivateStrokes()) > 0 {
+	press(s, "issuing.resubmit")
+	if len(v.pages.PrivateStrokes()) > 0 {
 		t.Error("the marks are on the next submission")
 	}
 }

@@ -21,7 +21,8 @@ import (
 
 // buildSettings says, until the approval, which text is submitted, and who issues, signs and receives it.
 func (v *document) buildSettings() []fyne.CanvasObject {
-	m, source := v.view, ""
+	m := v.view
+	source := ""
 	switch period := m.Settings.Statistics; {
 	case !m.Viewer.IsSecretary && !m.Viewer.IsChair, !m.Approved.At.IsZero():
 		return nil
@@ -60,7 +61,8 @@ func (v *document) uploadText() {
 }
 
 func (v *document) resetText(useTemplate bool) {
-	t, settings := v.view.Target, v.settingsWithoutText()
+	t := v.view.Target
+	settings := v.settingsWithoutText()
 	settings.UseTemplate = useTemplate
 	v.Official.Configure(t, settings, nil, v.startRequest("issuing.busy"))
 }
@@ -70,7 +72,8 @@ func (v *document) remove() {
 		NoLabel: i18n.T("common.cancel"), Destructive: true}
 	v.Shell.Confirm(question, func() {
 		err := v.Commands.Submit(v.meetingID, meeting.RemoveOfficial{OfficialRef: v.ref})
-		if v.Shell.ShowCommandResult(err); err == nil {
+		v.Shell.ShowCommandResult(err)
+		if err == nil {
 			v.onRemoved()
 		}
 	})

@@ -39,7 +39,8 @@ func TestOnlyTheNamedPersonIsOfferedSigning(t *testing.T) {
 		t.Error("another secretary must be able to upload the signed file, but not to sign")
 	}
 	s.Fake.Official.User = chairID
-	if s.Update(); !isEnabled(s, "issuing.sign") {
+	s.Update()
+	if !isEnabled(s, "issuing.sign") {
 		t.Error("the named chair cannot sign")
 	}
 }
@@ -52,7 +53,8 @@ func TestScanWithFewerPagesIsPointedOut(t *testing.T) {
 		s.Update()
 		warning := i18n.T("issuing.scan_too_short", pages, 3)
 		isShown := s.ShowsText(warning)
-		if press(s, "issuing.issue"); isShown != want || s.DialogShowsText(warning) != want {
+		press(s, "issuing.issue")
+		if isShown != want || s.DialogShowsText(warning) != want {
 			t.Errorf("%d pages: warned on the page: %t, want %t there and in the question", pages, isShown, want)
 		}
 	}
@@ -61,7 +63,8 @@ func TestScanWithFewerPagesIsPointedOut(t *testing.T) {
 func TestIssuingNamesTheAddresseesAndThenTheirEmails(t *testing.T) {
 	s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved, numbered, scanned))
 	fake := &s.Fake.Official
-	fake.CanMail, fake.Addressees = true, []protocol.Addressee{{Name: "An", HasAddress: true}, {Name: "Bình", HasAddress: true}, {Name: "Chi"}}
+	fake.CanMail = true
+	fake.Addressees = []protocol.Addressee{{Name: "An", HasAddress: true}, {Name: "Bình", HasAddress: true}, {Name: "Chi"}}
 	s.Update()
 	press(s, "issuing.issue")
 	for _, want := range []string{i18n.T("issuing.addressees", 3, "An, Bình, Chi"), i18n.T("issuing.addressees_mailed", 2), i18n.T("issuing.email_missing", 1, "Chi")} {

@@ -81,7 +81,8 @@ func (v *editor) editPassage(id string) {
 func (v *editor) editNeighbour(step int) {
 	for at := v.indexOf(v.open.passageID()) + step; at >= 0 && at < len(v.passages); at += step {
 		if p := v.passages[at]; p.Style != "table" && !p.Orphaned && isInEditor(p) {
-			if v.editPassage(p.ID); step > 0 && v.open != nil {
+			v.editPassage(p.ID)
+			if step > 0 && v.open != nil {
 				v.open.field.MoveCursorTo(fyne.Position{})
 			}
 			return
@@ -168,13 +169,17 @@ func (v *editor) buildPassage(p minutes.Passage) fyne.CanvasObject {
 	if p.Orphaned {
 		return widget.WithPadding(0, 6, v.buildReview(p))
 	}
-	text, style, note := cmp.Or(display.PassageText(p.Passage), blankPlaceholder), widget.StyleBody, ""
+	text := cmp.Or(display.PassageText(p.Passage), blankPlaceholder)
+	style := widget.StyleBody
+	note := ""
 	if p.Style == "title" || p.Style == "heading" || p.Style == "subheading" {
 		style = widget.StyleStrong
 	}
 	switch {
 	case p.Edited && p.Text == "" && p.GeneratedText != "":
-		text, style, note = p.GeneratedText, style.Colored(theme.SecondaryTextColor), i18n.T("official.left_out")
+		text = p.GeneratedText
+		style = style.Colored(theme.SecondaryTextColor)
+		note = i18n.T("official.left_out")
 	case p.Edited && p.At.IsZero():
 		note = i18n.T("editor.edited")
 	case p.Edited:

@@ -118,7 +118,8 @@ func (p *preview) receive(index int, version sheetVersion, reply protocol.DraftP
 			}
 		}
 	}
-	if p.isBusy = false; version.revision == p.revision {
+	p.isBusy = false
+	if version.revision == p.revision {
 		p.setError(err)
 	}
 	p.fetchNext()
@@ -155,7 +156,8 @@ func newSheet() fyne.CanvasObject {
 
 func (s *sheet) set(img image.Image, version sheetVersion) {
 	if s.version != version {
-		s.picture.Image, s.version = img, version
+		s.picture.Image = img
+		s.version = version
 		s.picture.Refresh()
 	}
 }

@@ -31,7 +31,8 @@ func (a *Area) OpenRegister() {
 	v := &registerPage{Area: a, maxCards: cardsPageSize, scroll: pane.NewScroll(), keepsRegister: a.Agenda.Meetings().CanCreate}
 	v.table = a.Shell.NewRegister(v.Title(), v.open)
 	v.table.Empty = v.buildEmpty
-	v.issued, v.waiting = a.Official.Issued(), a.Official.Inbox()
+	v.issued = a.Official.Issued()
+	v.waiting = a.Official.Inbox()
 	if v.keepsRegister {
 		v.numbers.Load(a.Shell.Host, protocol.GetNumberRegister.At().Query("year", protocol.AllYears), nil)
 	}
@@ -66,7 +67,9 @@ func (v *registerPage) StartSearch() {
 
 func (v *registerPage) Model() any {
 	before := []any{v.issued, v.waiting}
-	v.status, v.issued, v.waiting = v.Agenda.Meetings().Status, v.Official.Issued(), v.Official.Inbox()
+	v.status = v.Agenda.Meetings().Status
+	v.issued = v.Official.Issued()
+	v.waiting = v.Official.Inbox()
 	now := []any{v.issued, v.waiting}
 	if !reflect.DeepEqual(before, now) { // a document has taken a step
 		v.numbers.Reload()
@@ -100,7 +103,9 @@ func (v *registerPage) buildEmpty() fyne.CanvasObject {
 func (v *registerPage) buildCards() (rows []fyne.CanvasObject) {
 	for _, e := range v.issued[:min(len(v.issued), v.maxCards)] {
 		data := documentCard(e.Row)
-		if data.Subtitle, data.Chips = display.JoinWithDots(data.Subtitle, e.MeetingTitle), nil; e.IsNew {
+		data.Subtitle = display.JoinWithDots(data.Subtitle, e.MeetingTitle)
+		data.Chips = nil
+		if e.IsNew {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.new"), widget.ChipAccent))
 		}
 		rows = append(rows, widget.NewCard(data, func() { v.OpenFromList(e.Meeting, e.Ref, 0, e.IsExternal) }))
@@ -133,7 +138,8 @@ func (v *registerPage) rows() (out []registerRow) {
 	indexByKey := map[string]int{}
 	for _, e := range slices.Backward(v.numbers.Value.Entries) {
 		row := officialdocs.Row{Subject: e.Subject, State: e.State, Number: e.Text(e.Symbol), Date: e.Day()}
-		row.Meeting, row.Ref = e.Meeting, meeting.OfficialRef{Type: e.Kind, Item: meeting.ItemID(e.Item), Key: e.Key}
+		row.Meeting = e.Meeting
+		row.Ref = meeting.OfficialRef{Type: e.Kind, Item: meeting.ItemID(e.Item), Key: e.Key}
 		out = append(out, registerRow{officialdocs.InboxEntry{Row: row, MeetingTitle: e.Title}, e.IssuerName})
 		indexByKey[out[len(out)-1].key()] = len(out) - 1
 	}
@@ -172,7 +178,8 @@ func (v *registerPage) fillTable() {
 		if !v.keepsRegister {
 			cells = slices.Delete(cells, 4, 5)
 		}
-		v.byRowID[id], rows = r.InboxEntry, append(rows, table.Row{ID: id, Cells: cells})
+		v.byRowID[id] = r.InboxEntry
+		rows = append(rows, table.Row{ID: id, Cells: cells})
 	}
 	v.table.Set(columns, rows)
 }

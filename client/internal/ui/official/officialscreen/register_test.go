@@ -19,7 +19,8 @@ import (
 
 func fakeWithRegister() *screentest.Fake {
 	f := fakeAfter(secretaryID, submitted, approved)()
-	f.MeetingsView.CanCreate, f.MeetingView.Now = true, screentest.SampleMeetingTime
+	f.MeetingsView.CanCreate = true
+	f.MeetingView.Now = screentest.SampleMeetingTime
 	entry := func(kind official.Kind, serial int, date, symbol string, state official.State, title string) protocol.RegisterEntry {
 		return protocol.RegisterEntry{Kind: kind, Number: official.Number{Serial: serial, Date: date}, Symbol: symbol, State: state,
 			IssuerName: "Ủy ban nhân dân xã Tân Minh", Meeting: map[bool]string{true: "m"}[title != ""], Title: title}
@@ -50,7 +51,8 @@ func TestDocumentIsFoundByItsNumberAndOpened(t *testing.T) {
 	s.Tap("04/BB-UBND")
 	expectText(s, "41/BB-UBND", i18n.T("register.other_meeting"), i18n.T("register.not_yours"))
 	s.PressShortcut(fyne.KeyF, fyne.KeyModifierShortcutDefault)
-	if s.TypeText("12/tb"); s.ShowsText("06/BB-UBND") {
+	s.TypeText("12/tb")
+	if s.ShowsText("06/BB-UBND") {
 		t.Error("the search does not narrow the register")
 	}
 	s.Tap("12/TB-UBND")
@@ -63,7 +65,8 @@ func TestOnlyThoseWhoPrepareMeetingsHaveTheRegister(t *testing.T) {
 	f := fakeWithRegister()
 	f.MeetingsView.CanCreate = false
 	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
-	if openRegister(s); s.ShowsText("06/BB-UBND") {
+	openRegister(s)
+	if s.ShowsText("06/BB-UBND") {
 		t.Error("a member is offered the register")
 	}
 }
@@ -74,8 +77,12 @@ func TestRegisterJoinsTheNumbersWithTheUsersOwnDocuments(t *testing.T) {
 	row := func(id string, kind official.Kind) officialdocs.Row {
 		return officialdocs.Row{Target: officialdocs.Target{Meeting: id, Ref: meeting.OfficialRef{Type: kind}}}
 	}
-	received, due := row("other", official.Minutes), row("m", official.Notice)
-	received.Number, received.Date, received.State, due.Step = "04/BB-UBND", f.Official.Numbers[1].Day(), official.Issued, official.StepSubmit
+	received := row("other", official.Minutes)
+	due := row("m", official.Notice)
+	received.Number = "04/BB-UBND"
+	received.Date = f.Official.Numbers[1].Day()
+	received.State = official.Issued
+	due.Step = official.StepSubmit
 	f.Official.Entries = []officialdocs.InboxEntry{{Row: received, MeetingTitle: "Gửi tới tôi", IsExternal: true}, {Row: due, MeetingTitle: "Chưa trình"}}
 	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
 	openRegister(s)

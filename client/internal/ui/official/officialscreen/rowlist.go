@@ -40,7 +40,8 @@ type builtRow struct {
 
 func (r *builtRow) heightFor(width float32) float32 {
 	if r.live || r.measuredWidth != width {
-		r.height, r.measuredWidth = widget.HeightFor(r.object, width), width
+		r.height = widget.HeightFor(r.object, width)
+		r.measuredWidth = width
 	}
 	return r.height
 }
@@ -94,7 +95,8 @@ func (l *rowList) setRows(rows []row, anchor string) {
 	}
 	next := make([]*builtRow, len(rows))
 	for i, r := range rows {
-		if next[i] = old[r.key]; next[i] == nil || next[i].model != r.model {
+		next[i] = old[r.key]
+		if next[i] == nil || next[i].model != r.model {
 			next[i] = &builtRow{row: r, object: r.build()}
 		}
 	}
@@ -144,7 +146,8 @@ func rowWidth(listWidth float32) float32 {
 
 // measure sets the position and height of each row, and returns the height of the list.
 func (l *rowList) measure(width float32) float32 {
-	if width = rowWidth(width); width <= 0 {
+	width = rowWidth(width)
+	if width <= 0 {
 		return 0
 	}
 	y := theme.Scaled(listMarginY)

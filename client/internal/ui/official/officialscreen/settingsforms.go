@@ -38,9 +38,11 @@ func (v *document) openIssuingForm() {
 			editor.FixIssuer(m.RequiredIssuer)
 		}
 
-		help, objects := "issuing.choose_issuing_help", editor.Objects()
+		help := "issuing.choose_issuing_help"
+		objects := editor.Objects()
 		if m.Ref.Item != "" {
-			help, objects = "issuing.choose_issuing_restricted", editor.ObjectsWithoutRecipients()
+			help = "issuing.choose_issuing_restricted"
+			objects = editor.ObjectsWithoutRecipients()
 		}
 		objects = slices.Insert(objects, 0, fyne.CanvasObject(widget.NewText(i18n.T(help), widget.StyleSecondary)))
 		var subject *form.Input
@@ -52,7 +54,8 @@ func (v *document) openIssuingForm() {
 			if subject != nil && subject.Value() != m.Subject {
 				m.Settings.Subject = subject.Value()
 			}
-			m.Settings.Issuing, v.failure = editor.Value(), ""
+			m.Settings.Issuing = editor.Value()
+			v.failure = ""
 			v.Official.Configure(m.Target, m.Settings, nil, f.BeginRequest(nil))
 			return nil
 		}
@@ -64,14 +67,16 @@ func (v *document) openBlanksForm() {
 	m := v.view
 	v.openForm(i18n.T("issuing.fill_blanks"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("issuing.fill_blanks_help"), widget.StyleSecondary)}
-		fills, inputs := make([]string, len(m.Blanks)), make([]*form.Input, len(m.Blanks))
+		fills := make([]string, len(m.Blanks))
+		inputs := make([]*form.Input, len(m.Blanks))
 		copy(fills, m.Settings.Fills)
 		for n, around := range m.Blanks {
 			inputs[n] = f.AddInput(around, "", fills[n], true, official.MaxFillText)
 			objects = append(objects, inputs[n].Field)
 		}
 		f.Save = func() error {
-			m.Settings.Fills, v.failure = nil, ""
+			m.Settings.Fills = nil
+			v.failure = ""
 			for _, in := range inputs {
 				m.Settings.Fills = append(m.Settings.Fills, strings.ReplaceAll(in.Value(), "...", official.KeepDots))
 			}
@@ -102,15 +107,20 @@ func (a *Area) openOwnTextForm(meetingID string, file session.UploadFile) {
 	for _, kind := range official.AddableKinds() {
 		kinds = append(kinds, input.MenuOption{Label: i18n.T("official.kind." + string(kind))})
 	}
-	m, items, audiences := a.Agenda.Meeting(meetingID), []meeting.ItemID{""}, []input.MenuOption{{Label: i18n.T("issuing.whole_meeting")}}
+	m := a.Agenda.Meeting(meetingID)
+	items := []meeting.ItemID{""}
+	audiences := []input.MenuOption{{Label: i18n.T("issuing.whole_meeting")}}
 	for _, i := range m.Items {
 		if i.Restricted && i.CanReadDocuments && m.Phase == meeting.Closed {
-			items, audiences = append(items, i.ID), append(audiences, input.MenuOption{Label: i18n.T("agenda.item", i.Number), Detail: i.Title})
+			items = append(items, i.ID)
+			audiences = append(audiences, input.MenuOption{Label: i18n.T("agenda.item", i.Number), Detail: i.Title})
 		}
 	}
 	a.openForm(i18n.T("issuing.add"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
-		kind, audience := input.NewDropDown(i18n.T("issuing.kind"), kinds, -1, nil), input.NewDropDown(i18n.T("issuing.audience"), audiences, 0, nil)
-		key, subject := uuid.NewString(), f.AddInput(i18n.T("issuing.subject"), "", "", true, official.MaxSubject)
+		kind := input.NewDropDown(i18n.T("issuing.kind"), kinds, -1, nil)
+		audience := input.NewDropDown(i18n.T("issuing.audience"), audiences, 0, nil)
+		key := uuid.NewString()
+		subject := f.AddInput(i18n.T("issuing.subject"), "", "", true, official.MaxSubject)
 		f.Save = func() error {
 			if kind.Selected() < 0 {
 				return device.NewError("official_no_kind")
@@ -132,7 +142,8 @@ const statisticsSubject = "Thống kê hoạt động họp"
 
 // addStatistics asks for the period of a statistics report, and proposes the year so far.
 func (a *Area) addStatistics(meetingID string) {
-	now, ref := a.Agenda.Meeting(meetingID).Now.Local(), meeting.OfficialRef{Type: official.Report, Key: uuid.NewString()}
+	now := a.Agenda.Meeting(meetingID).Now.Local()
+	ref := meeting.OfficialRef{Type: official.Report, Key: uuid.NewString()}
 	a.openForm(i18n.T("issuing.add_statistics"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
 		addDate := func(labelKey string, value time.Time) (*form.Input, func() org.Date) {
 			in := f.AddInput(i18n.T(labelKey), "", form.FormatDate(value), true, len(time.DateOnly))

@@ -28,7 +28,8 @@ func TestSecretaryUploadsATextAndFillsItsBlanks(t *testing.T) {
 		screentest.FindAll[*input.TextField](s)[n].SetText(text)
 	}
 	press(s, "common.save")
-	if got := o.State.OfficialDocument(minutesRef).Settings; got.Source.Hash == "" || !slices.Equal(got.Fills, []string{"15", official.KeepDots}) {
+	got := o.State.OfficialDocument(minutesRef).Settings
+	if got.Source.Hash == "" || !slices.Equal(got.Fills, []string{"15", official.KeepDots}) {
 		t.Errorf("settings %+v", got)
 	}
 	expectText(s, i18n.T("issuing.text_own", 3))
@@ -67,12 +68,14 @@ func TestOnlyASecretaryAddsATextToAConsultation(t *testing.T) {
 func TestSignerOutsideTheMeetingSeesTheApprovalAndSigns(t *testing.T) {
 	const signer = "dinh"
 	f := fakeWithOfficialDocuments()
-	o, ref := &f.Official, meeting.OfficialRef{Type: official.Notice}
+	o := &f.Official
+	ref := meeting.OfficialRef{Type: official.Notice}
 	o.Roster.People = map[roster.PersonID]roster.Person{
 		signer: {ID: signer, Kind: roster.KindPerson, Name: "Cao Xuân Đĩnh"}, chairID: {ID: chairID, Name: "Trần Minh Khôi"}}
 	o.Signers = official.Signers{Chair: official.Signer{Person: signer, Name: "Cao Xuân Đĩnh"}}
 	issuing := o.Document("m", ref).Issuing
-	issuing.Signer, issuing.Capacity = signer, []org.CapacityLine{{Title: "Chánh Văn phòng"}}
+	issuing.Signer = signer
+	issuing.Capacity = []org.CapacityLine{{Title: "Chánh Văn phòng"}}
 	o.Configure(o.Document("m", ref).Target, official.Settings{Issuing: issuing}, nil, must)
 	submitted(o, o.Document("m", ref).Target)
 	approved(o, o.Document("m", ref).Target)
@@ -88,7 +91,8 @@ func TestSignerOutsideTheMeetingSeesTheApprovalAndSigns(t *testing.T) {
 func TestPollsDocumentOpensWithItsTextFromAList(t *testing.T) {
 	s := screentest.New(t, fakeAfter(secretaryID)(), screentest.DeskOptions(), screentest.DeskSize)
 	a := screensUnderTest(s)
-	a.HasTab, a.PreparesPoll = func(string) bool { return false }, func(string) bool { return true }
+	a.HasTab = func(string) bool { return false }
+	a.PreparesPoll = func(string) bool { return true }
 	a.OpenFromList("m", meeting.OfficialRef{Type: official.Notice}, 0, false)
 	if p, ok := a.Shell.TopView().(*editorPage); !ok || p.doc.ref.Type != official.Notice || !p.hasSubscribed {
 		t.Errorf("got %T", a.Shell.TopView())

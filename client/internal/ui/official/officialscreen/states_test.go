@@ -18,7 +18,9 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 
 // screenCases returns the states that have golden files.
 func screenCases() []screentest.Case {
-	vi, desk, deskSize := screentest.VietnameseOptions(1), screentest.DeskOptions(), screentest.DeskSize
+	vi := screentest.VietnameseOptions(1)
+	desk := screentest.DeskOptions()
+	deskSize := screentest.DeskSize
 	large := shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}
 	return append(officialCases(), []screentest.Case{
 		{"tab", fakeDrafting(), desk, deskSize, openReports},
@@ -50,7 +52,8 @@ func showSide(shown side) func(*screentest.Harness) {
 
 // officialCases returns the states of the path from draft to issued that have golden files.
 func officialCases() []screentest.Case {
-	vi, large := screentest.VietnameseOptions(1), shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}
+	vi := screentest.VietnameseOptions(1)
+	large := shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}
 	then := func(keys ...string) func(*screentest.Harness) {
 		return func(s *screentest.Harness) {
 			openMinutes(s)
@@ -59,7 +62,8 @@ func officialCases() []screentest.Case {
 	}
 	withInbox := func() *screentest.Fake {
 		f := fakeAfter(chairID, submitted)()
-		f.MeetingsView.Running, f.MeetingsView.CanCreate = nil, false
+		f.MeetingsView.Running = nil
+		f.MeetingsView.CanCreate = false
 		f.Official.Entries = []officialdocs.InboxEntry{{Row: f.Official.Rows("m")[0], MeetingTitle: f.MeetingView.Title},
 			{Row: fakeAfter(memberID, issuedOnPaper...)().Official.Rows("m")[0], MeetingTitle: f.MeetingsView.Past[0].Title}}
 		return f

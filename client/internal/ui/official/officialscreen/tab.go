@@ -85,7 +85,8 @@ func (t *tab) Close() {
 
 // Refresh implements pane.Tab.
 func (t *tab) Refresh() {
-	t.meeting, t.rows = t.Agenda.Meeting(t.meetingID), t.Official.Rows(t.meetingID)
+	t.meeting = t.Agenda.Meeting(t.meetingID)
+	t.rows = t.Official.Rows(t.meetingID)
 	if len(t.rows) == 0 || t.isSingle && t.indexOf(t.doc.ref) < 0 {
 		t.root.RebuildIfChanged("", func() fyne.CanvasObject { return widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil) })
 		return
@@ -93,7 +94,8 @@ func (t *tab) Refresh() {
 	t.updateSelection()
 	model := t.doc.load()
 	canEdit := t.doc.view.IsGenerated && t.doc.view.Approved.At.IsZero() && t.hasText()
-	if t.setEditable(canEdit || t.saver.edits.HasUnsaved()); t.editor != nil { // edits stay visible even if they cannot be saved
+	t.setEditable(canEdit || t.saver.edits.HasUnsaved())
+	if t.editor != nil { // edits stay visible even if they cannot be saved
 		t.editor.refresh(t.meeting.Status.PendingCommands, t.Shell.IsCramped())
 	}
 	if t.textVersion != t.saver.textVersion && t.doc.view.State == official.Submitted {
@@ -120,7 +122,8 @@ func (t *tab) updateSelection() {
 			at = t.indexOf(meeting.OfficialRef{Type: official.Invitation})
 		}
 		pending := t.requested
-		if t.selectDocument(t.rows[max(at, 0)].Ref); pending.ref.Type != "" { // a new document may not have arrived yet
+		t.selectDocument(t.rows[max(at, 0)].Ref)
+		if pending.ref.Type != "" { // a new document may not have arrived yet
 			t.requested = pending
 		}
 	}
@@ -135,7 +138,8 @@ func firstDue(rows []officialdocs.Row) int {
 }
 
 func (t *tab) selectDocument(ref meeting.OfficialRef) {
-	if t.requested = (documentKey{}); t.selection != nil && t.doc.ref == ref {
+	t.requested = (documentKey{})
+	if t.selection != nil && t.doc.ref == ref {
 		return
 	}
 	t.Close()
@@ -169,7 +173,8 @@ func (t *tab) isWide() bool { return t.isWiderThan(minWidthForPage) && !t.Shell.
 
 // rebuildChanged updates the components. model is that of the selected document.
 func (t *tab) rebuildChanged(model any) {
-	m, isEditing := t.doc.view, t.editor != nil
+	m := t.doc.view
+	isEditing := t.editor != nil
 	changed := slices.Contains([]bool{
 		t.switcher.RebuildIfChanged([]any{t.sides(), t.side, isEditing, len(m.Remarks), t.Shell.IsCramped()}, t.buildSwitcher),
 		t.head.RebuildIfChanged([]any{m.Row, m.Issuing, t.hasList()}, t.buildHead),
@@ -302,7 +307,8 @@ func (a *Area) openEditor(key documentKey, hasSubscribed bool) {
 }
 
 func (p *editorPage) Close() {
-	if p.tab.Close(); p.hasSubscribed {
+	p.tab.Close()
+	if p.hasSubscribed {
 		p.Device.LeaveMeeting(p.meetingID)
 	}
 }

@@ -28,9 +28,11 @@ var noticeRef = meeting.OfficialRef{Type: official.Notice}
 func fakeDrafting(stages ...stage) func() *screentest.Fake {
 	return func() *screentest.Fake {
 		f := fakeAfter(secretaryID, stages...)()
-		f.MeetingView.PhaseTranslationKey, f.MeetingView.BodyName = "meetings.closed", "Ủy ban nhân dân xã"
+		f.MeetingView.PhaseTranslationKey = "meetings.closed"
+		f.MeetingView.BodyName = "Ủy ban nhân dân xã"
 		f.OfficialText = fakeWithMinutesText().OfficialText
-		f.OfficialText.PassagesWithDeletedSource, f.OfficialText.Passages[5].SourceChanged = nil, false
+		f.OfficialText.PassagesWithDeletedSource = nil
+		f.OfficialText.Passages[5].SourceChanged = false
 		return f
 	}
 }
@@ -45,16 +47,19 @@ func TestPreviewFollowsTheSavedTextWithoutMovingOrTakingTheFocus(t *testing.T) {
 	s := newEditorFixture(t, fakeDrafting()())
 	s.Window.Resize(screentest.DeskSize)
 	s.Update()
-	list, requests := lastTab.preview.list, &s.Fake.Official.DraftRequests
+	list := lastTab.preview.list
+	requests := &s.Fake.Official.DraftRequests
 	list.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -list.rows[1].top-20)})
 	s.RunQueuedWork()
-	offset, second := list.scroll.Offset, list.rows[1].object.(*sheet)
+	offset := list.scroll.Offset
+	second := list.rows[1].object.(*sheet)
 	before := second.picture.Image
 	tapPassage(s.Harness, chairText)
 	field := s.Window.Canvas().Focused()
 	*requests = nil
 	s.TypeText(" Một")
-	if s.RunQueuedWork(); len(*requests) > 0 {
+	s.RunQueuedWork()
+	if len(*requests) > 0 {
 		t.Errorf("fetched %q before the text was saved", *requests)
 	}
 	s.fireTimer()
@@ -65,7 +70,8 @@ func TestPreviewFollowsTheSavedTextWithoutMovingOrTakingTheFocus(t *testing.T) {
 		t.Error("the preview moved, or the field lost the focus")
 	}
 	*requests = nil
-	if s.fireTimer(); len(*requests) > 0 {
+	s.fireTimer()
+	if len(*requests) > 0 {
 		t.Errorf("a poll without a change fetched %q", *requests)
 	}
 }
@@ -76,7 +82,8 @@ func TestFailedPreviewIsRetriedOnRequest(t *testing.T) {
 	s := startOnTab(t, f)
 	expectText(s, i18n.T("editor.preview_failed"), chairText)
 	f.Official.Offline = false
-	if press(s, "common.retry"); len(f.Official.DraftRequests) == 0 || s.ShowsText(i18n.T("editor.preview_failed")) {
+	press(s, "common.retry")
+	if len(f.Official.DraftRequests) == 0 || s.ShowsText(i18n.T("editor.preview_failed")) {
 		t.Error("the preview was not fetched again")
 	}
 }
@@ -87,7 +94,8 @@ func TestHiddenTabDoesNotPoll(t *testing.T) {
 	page.ShowTab(agendascreen.TabAgenda)
 	s.server.store(protocol.PassageChange{ID: "chair", Text: "Chủ tọa: người khác."})
 	before := lastTab.saver.textVersion
-	if s.fireTimer(); lastTab.saver.textVersion != before {
+	s.fireTimer()
+	if lastTab.saver.textVersion != before {
 		t.Error("the hidden tab fetched the text")
 	}
 	page.ShowTab(agendascreen.TabDocuments)
@@ -97,9 +105,11 @@ func TestHiddenTabDoesNotPoll(t *testing.T) {
 
 func TestNextStepLeadsFromTheMinutesToTheArchive(t *testing.T) {
 	s := startOnTab(t, fakeDrafting()())
-	o, page := &s.Fake.Official, s.TopView().(*agendascreen.Page)
+	o := &s.Fake.Official
+	page := s.TopView().(*agendascreen.Page)
 	page.ShowTab(agendascreen.TabAgenda)
-	if pressNext(s, "Soạn biên bản"); page.Tab() != agendascreen.TabDocuments || latestMinutes(s).State != "" {
+	pressNext(s, "Soạn biên bản")
+	if page.Tab() != agendascreen.TabDocuments || latestMinutes(s).State != "" {
 		t.Fatal("from another tab, the button must only show the document")
 	}
 	pressNext(s, i18n.T("issuing.submit"))
@@ -126,12 +136,14 @@ func TestNextStepSaysWhatIsMissing(t *testing.T) {
 	f := fakeDrafting()()
 	item := f.Official.State.Items["i1"]
 	item.State = meeting.Done
-	f.Official.State.Items["i1"], f.ConclusionView.CanWrite = item, true
+	f.Official.State.Items["i1"] = item
+	f.ConclusionView.CanWrite = true
 	s := startOnTab(t, f)
 	if got := lastTab.NextStep().Missing; got != i18n.T("issuing.lacks_conclusions", "1") {
 		t.Errorf("missing: %q", got)
 	}
-	if press(s, "conclusion.write"); s.TopViewTypeName() != "*minutesscreen.conclusionEditor" {
+	press(s, "conclusion.write")
+	if s.TopViewTypeName() != "*minutesscreen.conclusionEditor" {
 		t.Errorf("the banner leads to %s", s.TopViewTypeName())
 	}
 }
@@ -139,28 +151,33 @@ func TestNextStepSaysWhatIsMissing(t *testing.T) {
 func TestNoticePointsToTasksThatAreNotAssigned(t *testing.T) {
 	f := fakeDrafting()()
 	f.MeetingView.Items[0].Conclusion.Text = "Giao Sở Tài chính hoàn thiện hồ sơ."
-	f.MayAssign, f.SuggestedDrafts = true, []tasks.TaskDraft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ."}}
-	s, reminder := startOnTab(t, f), i18n.T("issuing.lacks_tasks", "1")
+	f.MayAssign = true
+	f.SuggestedDrafts = []tasks.TaskDraft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ."}}
+	s := startOnTab(t, f)
+	reminder := i18n.T("issuing.lacks_tasks", "1")
 	if s.ShowsText(reminder) {
 		t.Error("the minutes show the reminder")
 	}
 	press(s, "official.kind.notice")
 	expectText(s, reminder)
 	f.SuggestedDrafts = nil
-	if s.Update(); s.ShowsText(reminder) {
+	s.Update()
+	if s.ShowsText(reminder) {
 		t.Error("the reminder stays after the task was assigned")
 	}
 }
 
 func TestInvitationIsSubmittedFromTheTabBeforeTheSitting(t *testing.T) {
 	f := fakeDrafting()()
-	f.MeetingView.Phase, f.Official.State.Phase = meeting.Published, meeting.Published
+	f.MeetingView.Phase = meeting.Published
+	f.Official.State.Phase = meeting.Published
 	s := startOnTab(t, f)
 	invitation := meeting.OfficialRef{Type: official.Invitation}
 	press(s, "official.kind.minutes")
 	expectText(s, i18n.T("editor.not_held"))
 	screensUnderTest(s).OpenOfficial("m", invitation, 0)
-	if pressNext(s, i18n.T("issuing.submit")); f.Official.State.OfficialDocument(invitation).Latest().State != official.Submitted || len(s.Views()) != 2 {
+	pressNext(s, i18n.T("issuing.submit"))
+	if f.Official.State.OfficialDocument(invitation).Latest().State != official.Submitted || len(s.Views()) != 2 {
 		t.Errorf("the invitation was not submitted, or %d views are open", len(s.Views()))
 	}
 }
@@ -169,7 +186,8 @@ func TestOutdatedSubmissionDoesNotMoveTheTypist(t *testing.T) {
 	s := newEditorFixture(t, fakeDrafting(submitted)())
 	s.tap("official.kind.minutes")
 	tapPassage(s.Harness, chairText)
-	field, driver := s.editor().open.field, fyne.CurrentApp().Driver()
+	field := s.editor().open.field
+	driver := fyne.CurrentApp().Driver()
 	at := driver.AbsolutePositionForObject(field)
 	s.TypeText(" Một")
 	s.Fake.Official.Text = "edited"
@@ -197,17 +215,20 @@ func TestDocumentWithoutATabIsEditedOnItsOwnPage(t *testing.T) {
 	s := startOnMinutes(t, fakeDrafting())
 	screensUnderTest(s).afterFunc = func(time.Duration, func()) func() { return func() {} }
 	press(s, "official.open")
-	if expectText(s, chairText); len(s.Fake.Official.DraftRequests) == 0 || s.ShowsText(i18n.T("official.kind.notice")) {
+	expectText(s, chairText)
+	if len(s.Fake.Official.DraftRequests) == 0 || s.ShowsText(i18n.T("official.kind.notice")) {
 		t.Error("want the preview, and no other document")
 	}
-	if press(s, "issuing.submit"); latestMinutes(s).State != official.Submitted {
+	press(s, "issuing.submit")
+	if latestMinutes(s).State != official.Submitted {
 		t.Error("not submitted")
 	}
 }
 
 func TestLateRollCallIsPointedOutUntilItIsCorrected(t *testing.T) {
 	f := fakeDrafting()()
-	state, warning := &f.Official.State, i18n.T("issuing.opening_quorum")
+	state := &f.Official.State
+	warning := i18n.T("issuing.opening_quorum")
 	state.Sittings[0].Quorum.Needed = 2
 	s := startOnTab(t, f)
 	if s.ShowsText(warning) {
@@ -219,14 +240,16 @@ func TestLateRollCallIsPointedOutUntilItIsCorrected(t *testing.T) {
 	s.Update()
 	expectText(s, warning)
 	must(f.Official.Execute(secretaryID, meeting.CorrectAttendance{Sitting: 1, Person: memberID, As: attendance.Present, Reason: "Điểm danh muộn"}))
-	if s.Update(); s.ShowsText(warning) {
+	s.Update()
+	if s.ShowsText(warning) {
 		t.Error("the warning stays after the correction")
 	}
 }
 
 func TestSubmittingAsksAboutAConclusionTypedBeforeARestart(t *testing.T) {
 	f := fakeDrafting()()
-	f.ConclusionView.Item, f.ConclusionView.CanWrite = f.MeetingView.Items[1], true
+	f.ConclusionView.Item = f.MeetingView.Items[1]
+	f.ConclusionView.CanWrite = true
 	s := startOnTab(t, f)
 	field := input.NewTextField("", "")
 	pane.NewDraft(screensUnderTest(s).Shell.Drafts, "conclusion/m/i2", field)
@@ -234,14 +257,16 @@ func TestSubmittingAsksAboutAConclusionTypedBeforeARestart(t *testing.T) {
 	s.Update()
 	expectText(s, i18n.T("conclusion.unsaved", "2"))
 	expectText(s, i18n.T("issuing.unsaved_help", "2"))
-	if pressNext(s, i18n.T("issuing.submit")); latestMinutes(s).State == official.Submitted {
+	pressNext(s, i18n.T("issuing.submit"))
+	if latestMinutes(s).State == official.Submitted {
 		t.Error("submitted without a question")
 	}
 }
 
 func TestNoticeWarnsOfATaskFromAnEarlierConclusion(t *testing.T) {
 	f := fakeDrafting()()
-	f.MayAssign, f.ItemWithOutdatedTasks = true, f.MeetingView.Items[0].ID
+	f.MayAssign = true
+	f.ItemWithOutdatedTasks = f.MeetingView.Items[0].ID
 	s := startOnTab(t, f)
 	press(s, "official.kind.notice")
 	expectText(s, i18n.T("issuing.outdated_tasks", "1"))

@@ -41,7 +41,8 @@ func (t *tab) sides() (out []side) {
 
 func (t *tab) updateSide() {
 	if t.doc.showsPDF { // the document asks once for its file
-		t.doc.showsPDF, t.side = false, sidePage
+		t.doc.showsPDF = false
+		t.side = sidePage
 		if t.doc.view.MarkedHash != "" {
 			t.side = sideMarks
 		}
@@ -82,7 +83,8 @@ func (t *tab) buildSwitcher() fyne.CanvasObject {
 
 // updatePage shows the draft as long as its text can change, and then the file. model is that of the document.
 func (t *tab) updatePage(model any) {
-	doc, m := t.doc, t.doc.view
+	doc := t.doc
+	m := t.doc.view
 	isFinal := !m.Approved.At.IsZero() || !m.Outdated && (m.Step == official.StepApprove || m.State == official.Submitted && !m.IsGenerated)
 	switch {
 	case t.side == sideText:
@@ -108,7 +110,8 @@ func (t *tab) updatePage(model any) {
 func (t *tab) buildFile() fyne.CanvasObject {
 	doc := t.doc
 	area, _ := doc.pages.DrawParts(false)
-	page, count := doc.pages.PageView().Page(), doc.pages.PageView().Pages()
+	page := doc.pages.PageView().Page()
+	count := doc.pages.PageView().Pages()
 	turn := func(icon icons.Name, labelKey string, to int) fyne.CanvasObject {
 		b := widget.NewIconButton(icon, i18n.T(labelKey), func() { doc.pages.ShowPage(to) }).WithoutLabel().Repeating()
 		b.SetEnabled(to >= 1 && to <= count)

@@ -187,7 +187,8 @@ func (t *tab) buildHead() fyne.CanvasObject {
 	if !t.hasList() {
 		return nil
 	}
-	m, trail := t.doc.view, widget.NewWrappingRow(6)
+	m := t.doc.view
+	trail := widget.NewWrappingRow(6)
 	for s := range workStage(len(stages)) {
 		if s == stageNumber && !m.Ref.Type.IsNumbered() {
 			continue
@@ -205,7 +206,8 @@ func (t *tab) buildHead() fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.Row(8, 0, trail, t.menuButton())}
 	if m.Approved.At.IsZero() {
-		office, signer := t.Official.Office(), ""
+		office := t.Official.Office()
+		signer := ""
 		if isSignedByChair(m.Ref) {
 			signer = i18n.T("issuing.signed_by_chair")
 		}
@@ -218,7 +220,8 @@ func (t *tab) buildHead() fyne.CanvasObject {
 // issuingField shows a value of the issuing form, and opens that form: another issuer needs its symbol, and another signer a title.
 func (t *tab) issuingField(labelKey, value string) fyne.CanvasObject {
 	field := input.NewDropDown(i18n.T(labelKey), input.MenuLabels(value), 0, nil)
-	if field.Placeholder = i18n.T("issuer.not_set"); value == "" {
+	field.Placeholder = i18n.T("issuer.not_set")
+	if value == "" {
 		field.SetSelected(-1)
 	}
 	field.OnPress = func() { t.run(officialdocs.ActionChooseIssuing) }
@@ -277,7 +280,8 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 		return nil
 	}
 	m, objects := t.doc.view, t.doc.buildNotices()
-	if at := slices.IndexFunc(m.Remarks, func(r officialdocs.Remark) bool { return r.Purpose == official.ReturnReason }); m.Returned && at >= 0 {
+	at := slices.IndexFunc(m.Remarks, func(r officialdocs.Remark) bool { return r.Purpose == official.ReturnReason })
+	if m.Returned && at >= 0 {
 		reason := cmp.Or(display.TruncateForPreview(m.Remarks[at].Text), i18n.T("issuing.see_marks"))
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(": ", i18n.T("issuing.state_returned"), reason), "", nil))
 	}
@@ -302,7 +306,8 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 	if help != "" {
 		objects = append(objects, widget.NewText(help, widget.StyleBody))
 	}
-	if objects = append(objects, t.buildButtons()...); len(objects) == 0 {
+	objects = append(objects, t.buildButtons()...)
+	if len(objects) == 0 {
 		return nil
 	}
 	return widget.Column(6, objects...)

@@ -23,7 +23,8 @@ func TestSecretaryChoosesWhoApprovesAfterTheChairWasRemoved(t *testing.T) {
 			press(s, "issuing.vacancy_choose")
 			s.Tap("Lê Thu Hà")
 			press(s, "issuing.vacancy_assign")
-			if step := s.Fake.Official.State.NextOfficialStep(memberID, minutesRef, screentest.SampleMeetingTime); step != official.StepApprove {
+			step := s.Fake.Official.State.NextOfficialStep(memberID, minutesRef, screentest.SampleMeetingTime)
+			if step != official.StepApprove {
 				t.Errorf("the chosen member's step is %q", step)
 			}
 			if s.ShowsText(i18n.T("issuing.vacancy_choose")) {

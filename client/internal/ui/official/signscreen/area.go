@@ -48,7 +48,8 @@ func (a *Area) CanSign() bool {
 // if CanSign is true. onPaper starts signing on paper instead, and may be nil.
 func (a *Area) Open(doc signing.Document, title string, onPaper func()) {
 	v := &signPage{Area: a, document: doc, title: title, onPaper: onPaper, scroll: pane.NewScroll(), secret: input.NewPasswordField(i18n.T("sign.pin"), "")}
-	v.secret.OnSubmitted, v.secret.OnCancelled = func(string) { v.sign() }, a.Shell.GoBack
+	v.secret.OnSubmitted = func(string) { v.sign() }
+	v.secret.OnCancelled = a.Shell.GoBack
 	v.state.choice = a.Signing.LastChoice(doc.Role)
 	a.Shell.Push(v)
 	v.selectMethod(v.method())

@@ -72,9 +72,13 @@ func nextChange(b protocol.Binding) (widget.Confirmation, protocol.Request[proto
 	ask := widget.Confirmation{Title: i18n.T("bindings.confirm_ask", b.HolderName), HelpText: describeCertificate(c),
 		YesLabel: i18n.T("bindings.confirm"), NoLabel: i18n.T("common.cancel")}
 	if change.Revoked {
-		ask.Title, ask.YesLabel, ask.Destructive = i18n.T("bindings.revoke_ask", b.HolderName), i18n.T("bindings.revoke"), true
+		ask.Title = i18n.T("bindings.revoke_ask", b.HolderName)
+		ask.YesLabel = i18n.T("bindings.revoke")
+		ask.Destructive = true
 	} else if !roster.SubjectResembles(c.Subject, b.HolderName) && (c.Unit == "" || !signing.NamesUnit(c.Subject, b.HolderName)) {
-		ask.Title, ask.HelpText, ask.Destructive = i18n.T("bindings.name_differs"), ask.Title+"\n"+ask.HelpText, true
+		ask.HelpText = ask.Title + "\n" + ask.HelpText
+		ask.Title = i18n.T("bindings.name_differs")
+		ask.Destructive = true
 	}
 	return ask, protocol.SaveBinding.With(change)
 }

@@ -137,7 +137,8 @@ func (v *signPage) buildForm() (objects []fyne.CanvasObject) {
 
 // buildCertificates lists the certificates that were found, and the chosen one even if its token is not plugged in.
 func (v *signPage) buildCertificates() (objects []fyne.CanvasObject) {
-	all, chosen := v.state.certificates, v.state.choice.Certificate
+	all := v.state.certificates
+	chosen := v.state.choice.Certificate
 	isChosen := func(c signing.Certificate) bool { return c.Fingerprint == chosen.Fingerprint }
 	if chosen.Fingerprint != "" && !slices.ContainsFunc(all, isChosen) {
 		all = append([]signing.Certificate{chosen}, all...)
@@ -145,7 +146,12 @@ func (v *signPage) buildCertificates() (objects []fyne.CanvasObject) {
 	for _, c := range all {
 		card := widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound, IsCurrent: isChosen(c)}, Title: c.Subject, Selected: isChosen(c),
 			Subtitle: i18n.T("sign.certificate", c.Issuer, datefmt.Date(c.NotAfter.Local()))}
-		objects = append(objects, widget.NewCard(card, func() { v.change(func() { v.state.choice.Certificate, v.state.problem = c, "" }) }))
+		objects = append(objects, widget.NewCard(card, func() {
+			v.change(func() {
+				v.state.choice.Certificate = c
+				v.state.problem = ""
+			})
+		}))
 	}
 	switch {
 	case v.state.searching && len(all) == 0:
@@ -161,7 +167,8 @@ func (v *signPage) buildCertificates() (objects []fyne.CanvasObject) {
 func (v *signPage) buildKeyFile() fyne.CanvasObject {
 	card := widget.CardData{Badge: widget.Badge{Icon: icons.FolderOpen}, Title: i18n.T("sign.choose_file"), ShowChevron: true}
 	if path := v.state.choice.FilePath; path != "" {
-		card.Title, card.Subtitle = filepath.Base(path), card.Title
+		card.Subtitle = card.Title
+		card.Title = filepath.Base(path)
 	}
 	return widget.NewCard(card, func() {
 		v.PickKeyFile(func(path string) { v.change(func() { v.state.choice.FilePath = path }) })
@@ -200,7 +207,10 @@ func (v *signPage) change(apply func()) {
 
 func (v *signPage) selectMethod(m signing.Method) {
 	v.secret.SetText("") // a file's password must not use up one of the token's attempts
-	v.change(func() { v.state.choice.Method, v.state.problem = m, "" })
+	v.change(func() {
+		v.state.choice.Method = m
+		v.state.problem = ""
+	})
 	if m == signing.Token {
 		v.findCertificates()
 	}
@@ -213,7 +223,8 @@ func (v *signPage) findCertificates() {
 	v.Signing.FindCertificates(func(found []signing.Certificate) {
 		mainthread.DoAfterTap(func() {
 			v.change(func() {
-				v.state.searching, v.state.certificates = false, found
+				v.state.searching = false
+				v.state.certificates = found
 				isWrongSeal := func(c signing.Certificate) bool { return v.Signing.IsOtherUnitsSeal(c, v.document) }
 				if isWrongSeal(v.state.choice.Certificate) {
 					v.state.choice.Image = nil // the saved image is the seal of another issuer
@@ -245,7 +256,10 @@ func (v *signPage) chooseImage() {
 					v.showProblem(err)
 					return
 				}
-				v.change(func() { v.state.choice.Image, v.state.problem = data, "" })
+				v.change(func() {
+					v.state.choice.Image = data
+					v.state.problem = ""
+				})
 			})
 		})
 	})
@@ -256,7 +270,10 @@ func (v *signPage) showProblem(err error) {
 	if e, ok := errors.AsType[*session.Error](err); ok && e.Code == signing.CodeSignServiceFailed && e.Detail != "" {
 		text += "\n" + e.Detail
 	}
-	v.change(func() { v.state.signing, v.state.problem = false, text })
+	v.change(func() {
+		v.state.signing = false
+		v.state.problem = text
+	})
 	v.scroll.ScrollToTop()
 }
 
@@ -287,7 +304,8 @@ func (v *signPage) offerBinding(secret string, refusal error) {
 			v.showProblem(refusal)
 			return
 		}
-		if v.change(func() { v.state.signing = false }); session.CodeOf(refusal) != protocol.CodeCertificateUnbound {
+		v.change(func() { v.state.signing = false })
+		if session.CodeOf(refusal) != protocol.CodeCertificateUnbound {
 			v.showProblem(refusal) // SignService may have failed for another reason
 		}
 		ask, request := nextChange(all.Bindings[i])
@@ -305,7 +323,10 @@ func (v *signPage) offerBinding(secret string, refusal error) {
 
 func (v *signPage) signWith(secret string) {
 	v.Shell.Window.Canvas().Unfocus()
-	v.change(func() { v.state.signing, v.state.problem = true, "" })
+	v.change(func() {
+		v.state.signing = true
+		v.state.problem = ""
+	})
 	v.cancel = v.Signing.Sign(v.document, v.state.choice, secret, func(err error) {
 		mainthread.DoAfterTap(func() {
 			if code := session.CodeOf(err); code == protocol.CodeCertificateUnbound || code == signing.CodeSignServiceFailed {

@@ -35,8 +35,10 @@ func desktop(remembered signing.Choice, plugged ...signing.Certificate) func() *
 	return func() *screentest.Fake {
 		f := screentest.SignedInFake()
 		f.AvailableSigningMethods = []signing.Method{signing.Token, signing.KeyFile, signing.SignService}
-		f.RememberedChoice, f.TokenCertificates = remembered, plugged
-		f.Official.User, f.Official.Roster.People = "hung", map[roster.PersonID]roster.Person{"hung": {Name: chairCertificate.Subject}}
+		f.RememberedChoice = remembered
+		f.TokenCertificates = plugged
+		f.Official.User = "hung"
+		f.Official.Roster.People = map[roster.PersonID]roster.Person{"hung": {Name: chairCertificate.Subject}}
 		return f
 	}
 }
@@ -83,7 +85,8 @@ func TestReturningSignerOnlyTypesThePIN(t *testing.T) {
 	enterSecret(s, "1234")
 	s.Tap(i18n.T("sign.busy"))
 	s.ExpectCommands(`sign abc as chair with token hung, secret "1234", image true`)
-	if finish(s, nil); isOpen(s) {
+	finish(s, nil)
+	if isOpen(s) {
 		t.Error("the page is still open")
 	}
 }
@@ -94,7 +97,8 @@ func TestFailuresAreExplainedAndClearThePIN(t *testing.T) {
 		signing.CodeWrongPassword, signing.CodeBadKeyFile, signing.CodeSignServiceMissing, protocol.CodeCertificateExpired, protocol.CodeSigningOutdated} {
 		enterSecret(s, "1234")
 		s.ExpectCommands(`sign abc as chair with token hung, secret "1234", image true`)
-		if finish(s, device.NewError(code)); !isOpen(s) || !i18n.HasTranslation("refusal."+code) || !s.ShowsText(i18n.Refusal(code)) {
+		finish(s, device.NewError(code))
+		if !isOpen(s) || !i18n.HasTranslation("refusal."+code) || !s.ShowsText(i18n.Refusal(code)) {
 			t.Errorf("%s is not explained", code)
 		}
 	}
@@ -141,7 +145,8 @@ func TestFirstSignatureWithKeyFileAndImage(t *testing.T) {
 func TestSignServiceShowsItsMessageAndStopsWhenThePageCloses(t *testing.T) {
 	s := start(t, browser)
 	s.Tap(i18n.T("sign.sign"))
-	if finish(s, &session.Error{Code: signing.CodeSignServiceFailed, Detail: "Người dùng hủy"}); !s.ShowsText("Người dùng hủy") {
+	finish(s, &session.Error{Code: signing.CodeSignServiceFailed, Detail: "Người dùng hủy"})
+	if !s.ShowsText("Người dùng hủy") {
 		t.Error("the program's message is not shown")
 	}
 	s.Fake.RecordedCommands = nil
@@ -211,7 +216,8 @@ func TestFirstSignatureAsksForTheBindingAndSignsAgain(t *testing.T) {
 func TestCertificateThatSomebodyElseMustConfirmIsRefused(t *testing.T) {
 	s := start(t, desktop(chairChoice, chairCertificate))
 	enterSecret(s, "1")
-	if finish(s, device.NewError(protocol.CodeCertificateUnbound)); !s.ShowsText(i18n.T("refusal.certificate_unbound")) {
+	finish(s, device.NewError(protocol.CodeCertificateUnbound))
+	if !s.ShowsText(i18n.T("refusal.certificate_unbound")) {
 		t.Error("the signer is not told who confirms the certificate")
 	}
 }

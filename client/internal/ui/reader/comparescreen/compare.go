@@ -93,7 +93,8 @@ func (c *comparePage) alignmentMenu() (items []widget.MenuItem) {
 			items = append(items, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: run})
 		}
 	}
-	page, i := c.currentPairWithNearestPages().olderPage, slices.Index(c.versions, c.older)
+	page := c.currentPairWithNearestPages().olderPage
+	i := slices.Index(c.versions, c.older)
 	add(page > 1, icons.Minus, "compare.shift_back", func() { c.shiftOlderVersionPages(-1) })
 	add(page < c.older.PageCount, icons.Plus, "compare.shift_on", func() { c.shiftOlderVersionPages(1) })
 	add(i > 0, icons.Undo2, "compare.older", func() { c.selectOlderVersion(c.versions[i-1]) })
@@ -102,7 +103,9 @@ func (c *comparePage) alignmentMenu() (items []widget.MenuItem) {
 }
 
 func (c *comparePage) selectOlderVersion(v reader.VersionRow) {
-	c.older, c.manualPageOffset, c.pairsPagesByOffset = v, 0, false
+	c.older = v
+	c.manualPageOffset = 0
+	c.pairsPagesByOffset = false
 	c.area.Shell.Redraw()
 }
 
@@ -114,7 +117,8 @@ type versionCursor struct {
 
 func (c versionCursor) View() reader.View {
 	v := c.area.Reader.ViewAt(c.meetingID, c.position(c.side))
-	v.HasPreviousPage, v.HasNextPage = c.currentPairIndex > 0, c.currentPairIndex < len(c.pagePairs)-1
+	v.HasPreviousPage = c.currentPairIndex > 0
+	v.HasNextPage = c.currentPairIndex < len(c.pagePairs)-1
 	return v
 }
 

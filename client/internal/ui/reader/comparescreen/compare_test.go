@@ -114,9 +114,11 @@ func TestEveryPageCanBeCompared(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		now := rapid.IntRange(1, 9).Draw(t, "now")
 		pages := rapid.SliceOfN(rapid.IntRange(0, now), 1, 9).Draw(t, "pages")
-		old, seen := map[int]int{}, map[int]bool{}
+		old := map[int]int{}
+		seen := map[int]bool{}
 		for _, p := range pairByContent(pages, now) {
-			if old[p.olderPage]++; p.olderPage > 0 && (old[p.olderPage] > 1 || pages[p.olderPage-1] != p.newerPage && pages[p.olderPage-1] > 0) {
+			old[p.olderPage]++
+			if p.olderPage > 0 && (old[p.olderPage] > 1 || pages[p.olderPage-1] != p.newerPage && pages[p.olderPage-1] > 0) {
 				t.Fatalf("%v of %v", p, pages)
 			}
 			seen[p.newerPage] = true
@@ -126,7 +128,8 @@ func TestEveryPageCanBeCompared(t *testing.T) {
 				t.Fatalf("page %d is missing", n)
 			}
 		}
-		if delete(old, 0); len(old) != len(pages) {
+		delete(old, 0)
+		if len(old) != len(pages) {
 			t.Fatalf("%d of %d older pages", len(old), len(pages))
 		}
 	})

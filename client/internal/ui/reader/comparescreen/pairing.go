@@ -18,7 +18,8 @@ func pairByContent(pageMapping []int, newerPageCount int) []pagePair {
 			first[to] = i + 1
 		}
 	}
-	behind, at := map[int][]pagePair{}, 0 // removed and merged pages, keyed by the preceding older page
+	behind := map[int][]pagePair{}
+	at := 0 // removed and merged pages, keyed by the preceding older page
 	for i, to := range pageMapping {
 		if to >= 1 && to <= newerPageCount && first[to] == i+1 {
 			at = i + 1
@@ -46,7 +47,8 @@ func pairRemovedWithAddedPages(rows []pagePair) (out []pagePair) {
 			free++
 			continue
 		}
-		if out = append(out, p); p.newerPage > 0 {
+		out = append(out, p)
+		if p.newerPage > 0 {
 			free = len(out)
 		}
 	}
@@ -75,7 +77,8 @@ func (c *comparePage) recomputePagePairs() {
 	was := c.currentPair()
 	rows := pairByOffset(c.older.PageCount, c.newer.PageCount, c.manualPageOffset)
 	if !c.pairsPagesByOffset {
-		if pages, known := c.area.Reader.PageMapping(c.meetingID, c.item, c.documentID, c.older.Number, c.newer.Number); known && len(pages) == c.older.PageCount {
+		pages, known := c.area.Reader.PageMapping(c.meetingID, c.item, c.documentID, c.older.Number, c.newer.Number)
+		if known && len(pages) == c.older.PageCount {
 			rows = pairByContent(pages, c.newer.PageCount)
 		}
 	}
@@ -137,7 +140,8 @@ func (c *comparePage) showPairAtIndex(rowIndex int) {
 func (c *comparePage) shiftOlderVersionPages(delta int) {
 	p := c.currentPairWithNearestPages()
 	if to := p.olderPage + delta; to >= 1 && to <= c.older.PageCount {
-		c.pairsPagesByOffset, c.manualPageOffset = true, to-p.newerPage
+		c.pairsPagesByOffset = true
+		c.manualPageOffset = to - p.newerPage
 		c.recomputePagePairs()
 		c.currentPairIndex = c.indexOfPair(pagePair{to, p.newerPage})
 		c.area.Shell.Redraw()

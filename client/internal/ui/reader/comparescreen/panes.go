@@ -34,19 +34,22 @@ type panes struct {
 func (p *panes) addReaders(meetingID string, menu func() []widget.MenuItem) {
 	for side, cursor := range p.cursors {
 		o := display.ReaderOptions{Cursor: cursor, Menu: menu, OnTouched: func() {
-			if p.activate(side); p.lacksPage != nil && p.showsBoth() && p.readers[1-side].IsLoaded() {
+			p.activate(side)
+			if p.lacksPage != nil && p.showsBoth() && p.readers[1-side].IsLoaded() {
 				p.readers[1-side].PageView().ShowRect(p.readers[side].PageView().VisibleRect())
 			}
 		}}
 		o.File.Meeting = meetingID
 		p.readers[side] = p.area.EmbedReader(o)
 	}
-	p.active, p.Reader = 1, p.readers[1]
+	p.active = 1
+	p.Reader = p.readers[1]
 }
 
 func (p *panes) activate(side int) {
 	if side != p.active {
-		p.active, p.Reader = side, p.readers[side]
+		p.active = side
+		p.Reader = p.readers[side]
 		p.area.Shell.Refresh()
 	}
 }
@@ -79,7 +82,8 @@ func (p *panes) Draw() fyne.CanvasObject {
 	var tabs, areas, toolbars [2]fyne.CanvasObject
 	for side, r := range p.readers {
 		withMessages := side == 0 || !p.showsBoth() || p.lacksPage != nil && p.lacksPage(0)
-		if areas[side], toolbars[side] = r.DrawParts(withMessages); p.lacksPage != nil && p.lacksPage(side) {
+		areas[side], toolbars[side] = r.DrawParts(withMessages)
+		if p.lacksPage != nil && p.lacksPage(side) {
 			areas[side] = pane.FillScrollWithColumn(pane.NewScroll(), pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("compare.no_page"), "", nil))
 		}
 		tabs[side] = p.buildTab(side)

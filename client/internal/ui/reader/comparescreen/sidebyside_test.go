@@ -41,11 +41,14 @@ func TestTwoDocumentsSideBySide(t *testing.T) {
 			s.AssertScreenshot(name)
 
 			s.Fake.ReaderView.LastAllowedPage = 6
-			if second.ShowPage(7); second.PageView().Page() != 3 {
+			second.ShowPage(7)
+			if second.PageView().Page() != 3 {
 				t.Error("the page turns although the chair has forbidden reading ahead")
 			}
-			s.Fake.ReaderView.LastAllowedPage, s.Fake.VersionRows = 0, nil
-			if s.Update(); len(screentest.FindAll[*pageview.PageView](s)) > 0 {
+			s.Fake.ReaderView.LastAllowedPage = 0
+			s.Fake.VersionRows = nil
+			s.Update()
+			if len(screentest.FindAll[*pageview.PageView](s)) > 0 {
 				t.Error("the pages stay although the user may no longer read them")
 			}
 		})
@@ -54,7 +57,8 @@ func TestTwoDocumentsSideBySide(t *testing.T) {
 
 func TestOneToolbarActsOnThePaneThatWasTouchedLast(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Fake.VersionRows, s.Fake.ReaderView.Phase = screentest.SampleVersions(), meeting.Open
+	s.Fake.VersionRows = screentest.SampleVersions()
+	s.Fake.ReaderView.Phase = meeting.Open
 	s.Fake.UseSeparateDocumentPerHash()
 	at := func(page int) agenda.Position {
 		return agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d2", Version: 1, Page: page}}

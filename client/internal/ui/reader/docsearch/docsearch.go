@@ -111,7 +111,8 @@ func (f *SearchPanel) Search() {
 	if f.QueryField.Text() == f.View.Phrase && in == f.View.Scope && f.View.ErrorCode == "" {
 		return
 	}
-	f.MaxListedHits, f.CurrentHitIndex = hitsPageSize, -1
+	f.MaxListedHits = hitsPageSize
+	f.CurrentHitIndex = -1
 	if f.service.Search(f.meetingID, in, f.QueryField.Text()) != nil {
 		f.QueryField.SetError(i18n.T("search.invalid"))
 	}
@@ -180,7 +181,8 @@ func (f *SearchPanel) BuildResultList() []fyne.CanvasObject {
 		return []fyne.CanvasObject{widget.NewText(i18n.T("search.help"), widget.StyleSecondary)}
 	}
 	out := append(f.statusMessages(), f.ownHitRows()...)
-	hits, index := v.Hits(), 0
+	hits := v.Hits()
+	index := 0
 	for _, g := range v.Groups {
 		if index >= f.MaxListedHits {
 			break

@@ -40,7 +40,9 @@ func (d *documentSearch) SearchResults(string) reader.SearchView {
 func (d *documentSearch) Search(_ string, _ reader.SearchScope, phrase string) error {
 	d.cancel()
 	doc, view := d.shown()
-	if d.searched, d.results = doc, (reader.SearchView{}); doc == nil || strings.TrimSpace(phrase) == "" {
+	d.searched = doc
+	d.results = (reader.SearchView{})
+	if doc == nil || strings.TrimSpace(phrase) == "" {
 		return nil
 	}
 	query, ok := text.ParseQuery(phrase)
@@ -48,7 +50,8 @@ func (d *documentSearch) Search(_ string, _ reader.SearchScope, phrase string) e
 		return device.NewError(protocol.CodeInvalid)
 	}
 	ctx, cancel := context.WithCancel(d.ctx)
-	d.cancel, d.results = cancel, reader.SearchView{Phrase: phrase, IsSearching: true}
+	d.cancel = cancel
+	d.results = reader.SearchView{Phrase: phrase, IsSearching: true}
 	go func() {
 		found := searchPages(ctx, doc, view, query)
 		found.Phrase = phrase
@@ -69,7 +72,8 @@ func searchPages(ctx context.Context, doc display.Document, v reader.View, query
 	for at.Place.Page = 1; at.Place.Page <= doc.Pages() && len(hits) <= reader.MaxSearchHits && ctx.Err() == nil; at.Place.Page++ {
 		t, err := doc.Text(ctx, at.Place.Page)
 		if err != nil {
-			out.SearchedCacheOnly, out.UncachedPageCount = true, out.UncachedPageCount+1
+			out.SearchedCacheOnly = true
+			out.UncachedPageCount = out.UncachedPageCount + 1
 		} else if t.Pending || t.Unreadable || !t.HasLegibleText() {
 			unread.ScannedPageCount++
 		}
@@ -78,10 +82,13 @@ func searchPages(ctx context.Context, doc display.Document, v reader.View, query
 				TextAfter: m.After, LineRectangles: m.Boxes, IsMachineRead: m.Recognized})
 		}
 	}
-	if out.HitCount, out.HasMore = min(len(hits), reader.MaxSearchHits), len(hits) > reader.MaxSearchHits; len(hits) > 0 {
+	out.HitCount = min(len(hits), reader.MaxSearchHits)
+	out.HasMore = len(hits) > reader.MaxSearchHits
+	if len(hits) > 0 {
 		out.Groups = []reader.DocumentSearchHits{{Title: v.Document.Title, Hash: v.DocumentHash, Hits: hits[:out.HitCount]}}
 	}
-	if unread.AllPagesAreScans = unread.ScannedPageCount == doc.Pages(); unread.ScannedPageCount > 0 {
+	unread.AllPagesAreScans = unread.ScannedPageCount == doc.Pages()
+	if unread.ScannedPageCount > 0 {
 		out.UnsearchableDocuments = []reader.UnsearchableDocument{unread}
 	}
 	return out

@@ -31,7 +31,8 @@ func threadCPUTime(t testing.TB) time.Duration {
 // percentile, and the 99th percentile as a share of frameDuration.
 func reportTimePerPoint(b *testing.B, durations []time.Duration) {
 	slices.Sort(durations)
-	p50, p99 := durations[len(durations)/2], durations[(len(durations)-1)*99/100]
+	p50 := durations[len(durations)/2]
+	p99 := durations[(len(durations)-1)*99/100]
 	b.ReportMetric(float64(p50)/1e3, "p50-µs/point")
 	b.ReportMetric(float64(p99)/1e3, "p99-µs/point")
 	b.ReportMetric(100*float64(p99)/float64(frameDuration), "p99-%-of-frame")
@@ -57,7 +58,8 @@ func BenchmarkAddPointOnPageWith5000Strokes(b *testing.B) {
 			d.runUntil("tiles", func() bool { return !d.tiles.jobRunning })
 			b.StartTimer()
 		}
-		x, y := 100+float64(i%50)*6, 300+20*math.Sin(float64(i)/6)
+		x := 100 + float64(i%50)*6
+		y := 300 + 20*math.Sin(float64(i)/6)
 		phase := pointer.Move
 		switch i % 50 {
 		case 0:

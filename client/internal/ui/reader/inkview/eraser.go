@@ -62,7 +62,8 @@ func newEraseGesture(v *View, target annotations.StrokeDestination, p ink.Point,
 	all := v.editableStrokes(target, !partialErase)
 	r.strokeIndex = ink.NewStrokeGridIndex(all)
 	for _, s := range all {
-		r.remainingStrokesByID[s.ID], r.originalIDByFragmentID[s.ID] = s, s.ID
+		r.remainingStrokesByID[s.ID] = s
+		r.originalIDByFragmentID[s.ID] = s.ID
 	}
 	r.move(p)
 	return r
@@ -89,7 +90,8 @@ func (g *eraseGesture) erase(id string, p ink.Point, radius float64) bool {
 	var left []ink.Stroke
 	if g.partialErase {
 		var touched bool
-		if left, touched = s.Erase(g.lastPoint.X, g.lastPoint.Y, p.X, p.Y, radius, func(int) string { return annotations.NewStrokeID() }); !touched {
+		left, touched = s.Erase(g.lastPoint.X, g.lastPoint.Y, p.X, p.Y, radius, func(int) string { return annotations.NewStrokeID() })
+		if !touched {
 			return false
 		}
 	}
@@ -101,7 +103,8 @@ func (g *eraseGesture) erase(id string, p ink.Point, radius float64) bool {
 	delete(g.originalIDByFragmentID, id)
 	g.strokeIndex.Remove(id)
 	for _, piece := range left {
-		g.remainingStrokesByID[piece.ID], g.originalIDByFragmentID[piece.ID] = piece, root
+		g.remainingStrokesByID[piece.ID] = piece
+		g.originalIDByFragmentID[piece.ID] = root
 		g.strokeIndex.Add(piece)
 	}
 	return true
@@ -110,7 +113,8 @@ func (g *eraseGesture) erase(id string, p ink.Point, radius float64) bool {
 // showPreview shows the page without the erased strokes and with their remaining fragments.
 func (g *eraseGesture) showPreview() {
 	v := g.view
-	v.erasedStrokeIDs, v.erasedStrokeFragments = map[string]bool{}, nil
+	v.erasedStrokeIDs = map[string]bool{}
+	v.erasedStrokeFragments = nil
 	for id := range g.originalStrokesByID {
 		v.erasedStrokeIDs[id] = true
 	}
@@ -156,7 +160,8 @@ func (g *eraseGesture) cancel() {
 // contain.
 func (g *eraseGesture) restoreErasedStrokes() {
 	v := g.view
-	v.erasedStrokeIDs, v.erasedStrokeFragments = map[string]bool{}, nil
+	v.erasedStrokeIDs = map[string]bool{}
+	v.erasedStrokeFragments = nil
 	v.layers = [2]ink.Layer{v.inkState.Shared, v.inkState.Private}
 	v.mergeLayers(v.newLiveStrokeCleanup())
 	v.scheduleTileRequest()

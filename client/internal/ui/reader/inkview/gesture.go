@@ -104,7 +104,8 @@ func (v *View) beginGesture(e pointer.Event) gesture {
 	to := v.TargetAt(v.placement.ToPage(fyne.NewPos(e.X, e.Y)))
 	v.gestureArea = v.PaperOf(to).Bounds()
 	p := v.toPageCoordinates(e)
-	p.X, p.Y = min(p.X, v.gestureArea.MaxX), min(p.Y, v.gestureArea.MaxY) // see ink.PaperFor
+	p.X = min(p.X, v.gestureArea.MaxX)
+	p.Y = min(p.Y, v.gestureArea.MaxY) // see ink.PaperFor
 	switch v.inkState.Pen.Tool {
 	case annotations.ToolEraser, annotations.ToolPartialEraser:
 		return newEraseGesture(v, to, p, v.inkState.Pen.Tool == annotations.ToolPartialEraser)
@@ -135,7 +136,8 @@ func (v *View) handleHover(e pointer.Event) {
 	case annotations.ToolEraser, annotations.ToolPartialEraser:
 		v.showEraserIndicator(fyne.NewPos(e.X, e.Y))
 	case annotations.ToolLaser:
-		v.pointerKind, v.gestureArea = e.Kind, v.Paper().Bounds()
+		v.pointerKind = e.Kind
+		v.gestureArea = v.Paper().Bounds()
 		p := v.toPageCoordinates(e)
 		if v.inkState.CanUseLaser {
 			notifyLaser(v.callbacks.OnLaser, p.X, p.Y, false)
@@ -205,12 +207,14 @@ const (
 func (g *freehandGesture) addPoint(p ink.Point) {
 	p.Millis = max(p.Millis-g.startMillis, 0)
 	if last := g.lastRaw; len(g.liveStroke.points) > 0 {
-		p.Millis, p.Pressure = max(p.Millis, last.Millis), cmp.Or(p.Pressure, last.Pressure) // a lifted pen reports none
+		p.Millis = max(p.Millis, last.Millis)
+		p.Pressure = cmp.Or(p.Pressure, last.Pressure) // a lifted pen reports none
 		if p.X == last.X && p.Y == last.Y && p.Pressure <= last.Pressure {
 			return // the pointer did not move, and a dot did not grow
 		}
 	}
-	g.lastRaw, g.hasPressure = p, g.hasPressure || p.Pressure > 0
+	g.lastRaw = p
+	g.hasPressure = g.hasPressure || p.Pressure > 0
 	g.liveStroke.addPoints(g.smoothingFilter.Next(p))
 	g.sendLivePoints()
 	if len(g.liveStroke.points) >= strokeSplitPointCount || p.Millis >= strokeSplitDurationMillis {
@@ -227,10 +231,13 @@ func (g *freehandGesture) sendLivePoints() {
 
 // splitStroke finishes the stroke and starts a new one at its last point.
 func (g *freehandGesture) splitStroke() {
-	last, s := g.lastRaw, g.liveStroke.stroke
+	last := g.lastRaw
+	s := g.liveStroke.stroke
 	g.finish()
 	s.ID = annotations.NewStrokeID()
-	g.liveStroke, g.smoothingFilter, g.sentPointCount = g.view.startLiveStroke(s), ink.OneEuroFilter{}, 0
+	g.liveStroke = g.view.startLiveStroke(s)
+	g.smoothingFilter = ink.OneEuroFilter{}
+	g.sentPointCount = 0
 	g.startMillis += last.Millis
 	last.Millis = g.startMillis
 	g.addPoint(last)
@@ -255,7 +262,8 @@ const maxSimplifyPixels = 0.2
 
 // finish saves the points that are shown, so that the stroke keeps its look. Only its tip advances, to where the pen is.
 func (g *freehandGesture) finish() {
-	s, points := g.liveStroke.stroke, g.liveStroke.points
+	s := g.liveStroke.stroke
+	points := g.liveStroke.points
 	if points[len(points)-1] != g.lastRaw {
 		points = append(points, g.lastRaw)
 	}
@@ -282,13 +290,15 @@ type shapeGesture struct {
 }
 
 func newShapeGesture(v *View, target annotations.StrokeDestination, p ink.Point) *shapeGesture {
-	p.Millis, p.Pressure = 0, 0
+	p.Millis = 0
+	p.Pressure = 0
 	return &shapeGesture{v, target, v.startLiveStroke(v.newStroke()), p, protocol.PageText{}}
 }
 
 // shapePointsEndingAt returns the points of the shape from its start to p.
 func (s *shapeGesture) shapePointsEndingAt(p ink.Point) []ink.Point {
-	p.Millis, p.Pressure = 0, 0
+	p.Millis = 0
+	p.Pressure = 0
 	if s.liveStroke.stroke.Tool != ink.TextHighlight {
 		return []ink.Point{s.startPoint, p}
 	}

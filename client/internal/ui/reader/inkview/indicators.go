@@ -35,14 +35,18 @@ func (v *View) clearIndicator(kind pointerIndicator) {
 
 func (v *View) addCircle(kind pointerIndicator, pos fyne.Position, r float32, fill, edge color.Color, width float32) {
 	c := canvas.NewCircle(fill)
-	c.StrokeColor, c.StrokeWidth = edge, width
-	c.Position1, c.Position2 = pos.SubtractXY(r, r), pos.AddXY(r, r)
+	c.StrokeColor = edge
+	c.StrokeWidth = width
+	c.Position1 = pos.SubtractXY(r, r)
+	c.Position2 = pos.AddXY(r, r)
 	v.addIndicator(kind, c)
 }
 
 func (v *View) addLine(kind pointerIndicator, a, b fyne.Position, c color.Color) {
 	l := canvas.NewLine(c)
-	l.StrokeWidth, l.Position1, l.Position2 = 2, a, b
+	l.StrokeWidth = 2
+	l.Position1 = a
+	l.Position2 = b
 	v.addIndicator(kind, l)
 }
 
@@ -78,7 +82,8 @@ func (v *View) drawChange() {
 	if len(all) == 0 || all[0].Page != v.pageNumber {
 		return
 	}
-	box, grey := all[0].Bounds(), color.NRGBA{0xA0, 0xA4, 0xAA, 0xFF}
+	box := all[0].Bounds()
+	grey := color.NRGBA{0xA0, 0xA4, 0xAA, 0xFF}
 	for _, s := range all {
 		box = box.Union(s.Bounds())
 	}

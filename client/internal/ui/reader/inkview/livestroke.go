@@ -47,7 +47,10 @@ func newLiveStroke(s ink.Stroke, on surface, placement pageview.Placement) *live
 
 // setPlacement redraws the stroke after the position or zoom of the page has changed.
 func (w *liveStroke) setPlacement(placement pageview.Placement) {
-	w.placement, w.finalPaths, w.finalSegments, w.openPaths = placement, nil, 0, nil
+	w.placement = placement
+	w.finalPaths = nil
+	w.finalSegments = 0
+	w.openPaths = nil
 	w.surface.reset(w.stroke, placement)
 	w.draw()
 }
@@ -59,8 +62,10 @@ func (w *liveStroke) addPoints(points ...ink.Point) {
 
 // setPoints replaces all points.
 func (w *liveStroke) setPoints(points []ink.Point) {
-	w.points, w.openPaths = points, append(w.openPaths, w.finalPaths...) // all of them are drawn again
-	w.finalPaths, w.finalSegments = nil, 0
+	w.points = points
+	w.openPaths = append(w.openPaths, w.finalPaths...) // all of them are drawn again
+	w.finalPaths = nil
+	w.finalSegments = 0
 	w.draw()
 }
 
@@ -94,7 +99,8 @@ func (w *liveStroke) extendCurve(tolerance float64) (added boundedPath) {
 	if n := len(w.finalPaths); last-1 > w.finalSegments {
 		if n > 0 && len(w.finalPaths[n-1].Vertices) < maxPieceVertices {
 			piece := &w.finalPaths[n-1]
-			piece.Vertices, piece.box = append(piece.Vertices, added.Vertices[1:]...), piece.box.Union(added.box)
+			piece.Vertices = append(piece.Vertices, added.Vertices[1:]...)
+			piece.box = piece.box.Union(added.box)
 		} else {
 			w.finalPaths = append(w.finalPaths, added)
 		}
@@ -134,6 +140,7 @@ func pixelsPerPoint(placement pageview.Placement) float64 {
 
 // pageBoundsInPixels returns the bounds of the page and its writing space in pixels.
 func pageBoundsInPixels(placement pageview.Placement) image.Rectangle {
-	s, b := pixelsPerPoint(placement), paperOf(placement).Bounds()
+	s := pixelsPerPoint(placement)
+	b := paperOf(placement).Bounds()
 	return image.Rect(0, 0, int(math.Round(b.MaxX*s)), int(math.Round(b.MaxY*s)))
 }

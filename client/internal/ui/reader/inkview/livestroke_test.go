@@ -33,13 +33,15 @@ func loopPoint(i int) ink.Point {
 }
 
 func TestCostOfAPointDoesNotGrowWithTheStroke(t *testing.T) {
-	f, work := newFixture(t, fyne.NewSize(600, 800)), &countingSurface{}
+	f := newFixture(t, fyne.NewSize(600, 800))
+	work := &countingSurface{}
 	w := newLiveStroke(ink.Stroke{Tool: ink.Pen, Width: 1}, work, f.placement)
 	var most [2]countingSurface
 	for i := range 3800 {
 		w.addPoints(loopPoint(i))
 		if part := &most[i/1900]; i%800 > 2 { // not on the way to the next line
-			part.pixels, part.corners = max(part.pixels, work.pixels), max(part.corners, work.corners)
+			part.pixels = max(part.pixels, work.pixels)
+			part.corners = max(part.corners, work.corners)
 		}
 	}
 	if first, second := most[0], most[1]; first.pixels > 400 || second.pixels > 400 || second.corners > first.corners*5/4 {
@@ -57,7 +59,8 @@ func (f *fixture) waitForPagePixels() {
 // changeAtLift returns how many pixels the saved stroke covers, and how many pixels clearly differ from the live stroke on a surface.
 func (f *fixture) changeAtLift(on *tileSurface, lift func() ink.Stroke) (inked, different int) {
 	view := f.placement.VisiblePixels()
-	live, saved := image.NewRGBA(view), image.NewRGBA(view)
+	live := image.NewRGBA(view)
+	saved := image.NewRGBA(view)
 	for _, tl := range on.tiles {
 		draw.Draw(live, tl.pixels.Rect, tl.pixels, tl.pixels.Rect.Min, draw.Src)
 	}
@@ -82,18 +85,23 @@ func TestLiveStrokeLooksLikeTheSavedOne(t *testing.T) {
 	f.page.SetFitMode(pageview.FitWidth)
 	f.waitForPagePixels()
 	for _, tool := range []ink.Tool{ink.Pen, ink.Highlighter, ink.Line, ink.Arrow, ink.Rect, ink.Ellipse} {
-		s, on := ink.Stroke{Tool: tool, Width: 1}, newTileSurface(f.View)
+		s := ink.Stroke{Tool: tool, Width: 1}
+		on := newTileSurface(f.View)
 		w := newLiveStroke(s, on, f.placement)
 		for i := range 1000 {
 			if p := loopPoint(i); tool.IsCurved() {
 				w.addPoints(p)
-			} else if p.Pressure = 0; i%111 == 0 {
-				w.setPoints([]ink.Point{{X: 300, Y: 300}, p})
+			} else {
+				p.Pressure = 0
+				if i%111 == 0 {
+					w.setPoints([]ink.Point{{X: 300, Y: 300}, p})
+				}
 			}
 		}
 		s.Ink, _ = ink.Pack(w.points, tool.IsCurved())
 		inked, different := f.changeAtLift(on, func() ink.Stroke { return s })
-		if on.remove(); inked == 0 || different > inked/200 {
+		on.remove()
+		if inked == 0 || different > inked/200 {
 			t.Errorf("%s: %d of %d pixels differ", tool, different, inked)
 		}
 	}
@@ -170,7 +178,8 @@ func TestDotGrowsWithThePressureOfAPenThatStandsStill(t *testing.T) {
 	g := newFreehandGesture(f.View, f.model.Target, ink.Point{X: 50, Y: 60, Pressure: 0.1})
 	g.move(ink.Point{X: 50, Y: 60, Pressure: 0.9})
 	g.move(ink.Point{X: 50, Y: 60, Pressure: 0.2})
-	if g.cancel(); len(g.liveStroke.points) != 2 || g.liveStroke.points[1].Pressure != 0.9 {
+	g.cancel()
+	if len(g.liveStroke.points) != 2 || g.liveStroke.points[1].Pressure != 0.9 {
 		t.Errorf("points: %v", g.liveStroke.points)
 	}
 }

@@ -47,7 +47,9 @@ func (f *fixture) simulateDrawing(startMinute, endMinute int, onPoint func(minut
 			u := float64(i)
 			onPoint(minute, func() { f.sendEvent(pointer.KindPen, phase, x+u*1.4+2*math.Sin(u), y+6*math.Sin(u*0.9)) })
 		}
-		f.savedStrokes, f.savedTargets, f.liveStrokeUpdateLog = nil, nil, nil
+		f.savedStrokes = nil
+		f.savedTargets = nil
+		f.liveStrokeUpdateLog = nil
 		for who := 1; who < longMeetingAnnotatorCount; who++ {
 			f.simulateRemoteStroke(n, who)
 		}
@@ -113,7 +115,8 @@ func TestCostPerPointIsConstantAfterTwoHours(t *testing.T) {
 	var orders []int
 	d.simulateDrawing(0, longMeetingMinutes, func(minute int, feed func()) {
 		if minute != 0 && minute != longMeetingMinutes-1 {
-			if feed(); minute == longMeetingMinutes/2 && len(orders) == 0 {
+			feed()
+			if minute == longMeetingMinutes/2 && len(orders) == 0 {
 				d.waitUntilIdle()
 				orders = append(orders, d.tiles.latestJobSequenceNumber)
 			}
@@ -175,7 +178,8 @@ func TestTileCountIsLimitedOnEnlargedPage(t *testing.T) {
 		d.model.Shared = d.model.Shared.Apply(ink.StrokeAdded{Stroke: s}, "a", time.Time{})
 	}
 	d.Show(d.model)
-	page, area := image.Rect(0, 0, 6000, 8000), image.Rect(0, 0, 1500, 1000)
+	page := image.Rect(0, 0, 6000, 8000)
+	area := image.Rect(0, 0, 1500, 1000)
 	view := func(at image.Point) {
 		for range 2 { // the first pass draws the tiles, the second finds them cached
 			d.tiles.requestTiles(10, page, area.Add(at))

@@ -59,14 +59,21 @@ func (v *View) beginNoteGesture(p ink.Point) gesture {
 }
 
 func (g *noteGesture) move(p ink.Point) {
-	v, dx, dy := g.view, p.X-g.start.X, p.Y-g.start.Y
+	v := g.view
+	dx := p.X - g.start.X
+	dy := p.Y - g.start.Y
 	if g.note.ID == "" || g.changed.ID == "" && math.Hypot(dx, dy)*float64(v.placement.Zoom) <= pointer.TapSlop {
 		return
 	}
-	b, paper := g.note.Bounds(), v.PaperOf(v.TargetAt(g.start.X, g.start.Y))
-	x, y, width := b.MinX+dx, b.MinY+dy, b.MaxX-b.MinX
+	b := g.note.Bounds()
+	paper := v.PaperOf(v.TargetAt(g.start.X, g.start.Y))
+	x := b.MinX + dx
+	y := b.MinY + dy
+	width := b.MaxX - b.MinX
 	if v.isOnHandle(g.note, g.start.X, g.start.Y) {
-		x, y, width = b.MinX, b.MinY, width+dx
+		x = b.MinX
+		y = b.MinY
+		width = width + dx
 	}
 	if s, err := notetext.Fit(g.note, x, y, width, paper.Sheet(paper.SheetAt(y+ink.NotePadding))); err == nil {
 		g.changed = s
@@ -77,7 +84,8 @@ func (g *noteGesture) move(p ink.Point) {
 func (g *noteGesture) cancel() { g.view.clearIndicator(lassoIndicator) }
 
 func (g *noteGesture) reposition() {
-	if g.cancel(); g.changed.ID != "" {
+	g.cancel()
+	if g.changed.ID != "" {
 		g.view.addBox(lassoIndicator, g.changed.Bounds())
 	}
 }

@@ -73,10 +73,16 @@ func (b *brush) colour(s ink.Stroke) ink.RGB {
 // coverageMask returns an alpha mask of the pixels inside clip that the polygons cover, or nil if they cover none. The
 // mask is valid only until the next call.
 func (b *brush) coverageMask(polygons []ink.Polygon, scale float64, clip image.Rectangle) *image.Alpha {
-	minX, minY, maxX, maxY := math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)
+	minX := math.Inf(1)
+	minY := math.Inf(1)
+	maxX := math.Inf(-1)
+	maxY := math.Inf(-1)
 	for _, e := range polygons {
 		for _, p := range e {
-			minX, minY, maxX, maxY = min(minX, p[0]), min(minY, p[1]), max(maxX, p[0]), max(maxY, p[1])
+			minX = min(minX, p[0])
+			minY = min(minY, p[1])
+			maxX = max(maxX, p[0])
+			maxY = max(maxY, p[1])
 		}
 	}
 	if minX > maxX {
@@ -103,7 +109,8 @@ func (b *brush) coverageMask(polygons []ink.Polygon, scale float64, clip image.R
 	if n := box.Dx() * box.Dy(); cap(b.mask.Pix) < n {
 		b.mask.Pix = make([]uint8, n)
 	}
-	b.mask.Stride, b.mask.Rect = box.Dx(), image.Rect(0, 0, box.Dx(), box.Dy())
+	b.mask.Stride = box.Dx()
+	b.mask.Rect = image.Rect(0, 0, box.Dx(), box.Dy())
 	b.mask.Pix = b.mask.Pix[:box.Dx()*box.Dy()]
 	clear(b.mask.Pix)
 	b.raster.Draw(&b.mask, b.mask.Rect, image.Opaque, image.Point{})
@@ -123,7 +130,10 @@ func blendOver(dst *image.RGBA, mask *image.Alpha, c ink.RGB) {
 		for x := range mask.Rect.Dx() {
 			if a := uint32(row[x]); a != 0 {
 				p := dst.Pix[at+4*x : at+4*x+4 : at+4*x+4]
-				p[0], p[1], p[2], p[3] = blendChannel(p[0], uint32(c.R), a), blendChannel(p[1], uint32(c.G), a), blendChannel(p[2], uint32(c.B), a), blendChannel(p[3], 255, a)
+				p[0] = blendChannel(p[0], uint32(c.R), a)
+				p[1] = blendChannel(p[1], uint32(c.G), a)
+				p[2] = blendChannel(p[2], uint32(c.B), a)
+				p[3] = blendChannel(p[3], 255, a)
 			}
 		}
 	}
@@ -152,7 +162,10 @@ func blendMultiply(dst *image.RGBA, mask *image.Alpha, c ink.RGB, background *im
 				place := image.Pt(mask.Rect.Min.X+x, y)
 				if background == nil || !place.In(background.Rect) {
 					a = uint32(float64(a) * highlighterAlpha)
-					p[0], p[1], p[2], p[3] = blendChannel(p[0], uint32(c.R), a), blendChannel(p[1], uint32(c.G), a), blendChannel(p[2], uint32(c.B), a), blendChannel(p[3], 255, a)
+					p[0] = blendChannel(p[0], uint32(c.R), a)
+					p[1] = blendChannel(p[1], uint32(c.G), a)
+					p[2] = blendChannel(p[2], uint32(c.B), a)
+					p[3] = blendChannel(p[3], 255, a)
 					continue
 				}
 				q := background.Pix[background.PixOffset(place.X, place.Y):]
@@ -162,7 +175,9 @@ func blendMultiply(dst *image.RGBA, mask *image.Alpha, c ink.RGB, background *im
 				}
 				p[3] = 255
 			}
-			p[0], p[1], p[2] = multiplyChannel(p[0], c.R, a), multiplyChannel(p[1], c.G, a), multiplyChannel(p[2], c.B, a)
+			p[0] = multiplyChannel(p[0], c.R, a)
+			p[1] = multiplyChannel(p[1], c.G, a)
+			p[2] = multiplyChannel(p[2], c.B, a)
 		}
 	}
 }
@@ -177,7 +192,9 @@ func (b *brush) drawNote(dst *image.RGBA, scale float64, s ink.Stroke) {
 	if mask == nil || s.Bounds() == (ink.Box{}) {
 		return
 	}
-	paper, c, size := ink.NoteBackground, notetext.TextColour(s), s.Thickness()
+	paper := ink.NoteBackground
+	c := notetext.TextColour(s)
+	size := s.Thickness()
 	paper.R, paper.G, paper.B = b.colorMode.MapColor(paper.R, paper.G, paper.B)
 	c.R, c.G, c.B = b.colorMode.MapColor(c.R, c.G, c.B)
 	blendOver(dst, mask, paper)
@@ -188,7 +205,8 @@ func (b *brush) drawNote(dst *image.RGBA, scale float64, s ink.Stroke) {
 			if !reach.Overlaps(dst.Rect) {
 				continue
 			}
-			if mask = b.coverageMask(g.Outline(size), scale, reach); mask != nil {
+			mask = b.coverageMask(g.Outline(size), scale, reach)
+			if mask != nil {
 				draw.DrawMask(dst, mask.Rect, text, image.Point{}, mask, mask.Rect.Min, draw.Over)
 			}
 		}

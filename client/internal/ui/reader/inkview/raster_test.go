@@ -165,9 +165,12 @@ func BenchmarkOpenPageWith10000Strokes(b *testing.B) {
 	const scale = 1.6
 	page := image.Rect(0, 0, 952, 1347)
 	for b.Loop() {
-		done, begun, n := make(chan struct{}), time.Now(), 0
+		done := make(chan struct{})
+		begun := time.Now()
+		n := 0
 		bk := newRasterizer(func(got tileResult) {
-			if n++; n == 1 {
+			n++
+			if n == 1 {
 				first += time.Since(begun)
 			}
 			if got.isLastOfJob {

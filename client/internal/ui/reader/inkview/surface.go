@@ -37,7 +37,9 @@ func newTileSurface(v *View) *tileSurface {
 
 func (s *tileSurface) reset(stroke ink.Stroke, placement pageview.Placement) {
 	s.clear()
-	s.stroke, s.placement, s.brush.colorMode = stroke, placement, placement.ColorMode
+	s.stroke = stroke
+	s.placement = placement
+	s.brush.colorMode = placement.ColorMode
 }
 
 func (s *tileSurface) clear() {
@@ -52,7 +54,8 @@ func (s *tileSurface) redraw(area image.Rectangle, outlinesIn func(image.Rectang
 	scale := pixelsPerPoint(s.placement)
 	for _, at := range tilesOverlapping(area, liveTileSize) {
 		whole := tileArea(at, liveTileSize)
-		outlines, tl := outlinesIn(area.Intersect(whole)), s.tiles[at]
+		outlines := outlinesIn(area.Intersect(whole))
+		tl := s.tiles[at]
 		if tl == nil && len(outlines) == 0 {
 			continue
 		}

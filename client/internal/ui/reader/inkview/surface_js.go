@@ -37,7 +37,8 @@ const pathUnitsPerPixel = 32
 // newOwnSurface returns the surface for a stroke of this user.
 func newOwnSurface(v *View) surface {
 	s := spareSurface
-	if spareSurface = nil; s == nil {
+	spareSurface = nil
+	if s == nil {
 		document := js.Global().Get("document")
 		s = &canvasSurface{element: document.Call("createElement", "canvas")}
 		s.context = s.element.Call("getContext", "2d")
@@ -52,13 +53,18 @@ func newOwnSurface(v *View) surface {
 }
 
 func (s *canvasSurface) reset(stroke ink.Stroke, p pageview.Placement) {
-	if s.scale = pixelsPerPoint(p); p.Page == 0 {
+	s.scale = pixelsPerPoint(p)
+	if p.Page == 0 {
 		s.element.Set("hidden", true)
 		return
 	}
 	pixels := func(units float32) float64 { return math.Round(float64(units * p.PixelsPerUnit)) }
-	at, perUnit := fyne.CurrentApp().Driver().AbsolutePositionForObject(s.view.pageView), float64(p.PixelsPerUnit)
-	left, top, width, height := pixels(at.X), pixels(at.Y), pixels(p.ViewSize.Width), pixels(p.ViewSize.Height)
+	at := fyne.CurrentApp().Driver().AbsolutePositionForObject(s.view.pageView)
+	perUnit := float64(p.PixelsPerUnit)
+	left := pixels(at.X)
+	top := pixels(at.Y)
+	width := pixels(p.ViewSize.Width)
+	height := pixels(p.ViewSize.Height)
 	if s.element.Get("width").Float() != width || s.element.Get("height").Float() != height {
 		s.element.Set("width", width)
 		s.element.Set("height", height)
@@ -66,9 +72,12 @@ func (s *canvasSurface) reset(stroke ink.Stroke, p pageview.Placement) {
 	s.context.Call("resetTransform")
 	s.context.Call("clearRect", 0, 0, width, height)
 
-	c, alpha, blend := (&brush{colorMode: p.ColorMode}).colour(stroke), 1.0, "normal"
+	c := (&brush{colorMode: p.ColorMode}).colour(stroke)
+	alpha := 1.0
+	blend := "normal"
 	if stroke.Tool.UsesMultiplyBlend() && p.ColorMode == pageview.ColorModeNight {
-		c, alpha = stroke.RGB(), highlighterAlpha
+		c = stroke.RGB()
+		alpha = highlighterAlpha
 	} else if stroke.Tool.UsesMultiplyBlend() {
 		blend = "multiply"
 	}
@@ -78,8 +87,10 @@ func (s *canvasSurface) reset(stroke ink.Stroke, p pageview.Placement) {
 	s.element.Set("hidden", false)
 
 	// The page's origin is on a whole pixel, as are the tiles of the saved strokes.
-	origin, turn := p.ToView(0, 0), [][2]float64{{1, 0}, {0, 1}, {-1, 0}, {0, -1}}[p.Rotation]
-	cos, sin := turn[0]/pathUnitsPerPixel, turn[1]/pathUnitsPerPixel
+	origin := p.ToView(0, 0)
+	turn := [][2]float64{{1, 0}, {0, 1}, {-1, 0}, {0, -1}}[p.Rotation]
+	cos := turn[0] / pathUnitsPerPixel
+	sin := turn[1] / pathUnitsPerPixel
 	s.context.Call("setTransform", cos, sin, -sin, cos, pixels(at.X+origin.X)-left, pixels(at.Y+origin.Y)-top)
 }
 
@@ -93,7 +104,10 @@ func (s *canvasSurface) redraw(area image.Rectangle, outlinesIn func(image.Recta
 			}
 		}
 	}
-	x, y, w, h := area.Min.X*pathUnitsPerPixel, area.Min.Y*pathUnitsPerPixel, area.Dx()*pathUnitsPerPixel, area.Dy()*pathUnitsPerPixel
+	x := area.Min.X * pathUnitsPerPixel
+	y := area.Min.Y * pathUnitsPerPixel
+	w := area.Dx() * pathUnitsPerPixel
+	h := area.Dy() * pathUnitsPerPixel
 	js.Global().Call("phonghopFillArea", s.context, x, y, w, h, string(s.path)) // defined in boot.js
 }
 
@@ -101,7 +115,8 @@ func (s *canvasSurface) redraw(area image.Rectangle, outlinesIn func(image.Recta
 func (s *canvasSurface) remove() {
 	s.element.Set("hidden", true)
 	freeSpareSurface()
-	s.view, spareSurface = nil, s
+	s.view = nil
+	spareSurface = s
 	spareTimer = time.AfterFunc(spareLifetime, func() { mainthread.Do(freeSpareSurface) })
 }
 

@@ -72,7 +72,8 @@ func lineAt(lines [][]ink.Box, p ink.Point) int {
 	if best < 0 {
 		return best
 	}
-	column, least := enclosingBox(lines[best]), math.Inf(1)
+	column := enclosingBox(lines[best])
+	least := math.Inf(1)
 	if distanceToRange(p.Y, column.MinY, column.MaxY) == 0 {
 		return best
 	}
@@ -80,7 +81,8 @@ func lineAt(lines [][]ink.Box, p ink.Point) int {
 		box := enclosingBox(words)
 		isCandidate := distanceToRange(p.Y, box.MinY, box.MaxY) == 0 && box.MinX < column.MaxX && column.MinX < box.MaxX
 		if d := distanceToRange(p.X, box.MinX, box.MaxX); isCandidate && d < least {
-			best, least = i, d
+			best = i
+			least = d
 		}
 	}
 	return best
@@ -88,12 +90,15 @@ func lineAt(lines [][]ink.Box, p ink.Point) int {
 
 // nearestLine returns the index of the line with the word nearest to p.
 func nearestLine(lines [][]ink.Box, p ink.Point) int {
-	best, least := -1, math.Inf(1)
+	best := -1
+	least := math.Inf(1)
 	for i, words := range lines {
 		for _, w := range words {
-			dx, dy := distanceToRange(p.X, w.MinX, w.MaxX), distanceToRange(p.Y, w.MinY, w.MaxY)
+			dx := distanceToRange(p.X, w.MinX, w.MaxX)
+			dy := distanceToRange(p.Y, w.MinY, w.MaxY)
 			if d := math.Hypot(dx, 3*dy); d < least {
-				best, least = i, d
+				best = i
+				least = d
 			}
 		}
 	}
@@ -101,10 +106,12 @@ func nearestLine(lines [][]ink.Box, p ink.Point) int {
 }
 
 func nearestWord(words []ink.Box, x float64) int {
-	best, least := 0, math.Inf(1)
+	best := 0
+	least := math.Inf(1)
 	for i, w := range words {
 		if d := distanceToRange(x, w.MinX, w.MaxX); d < least {
-			best, least = i, d
+			best = i
+			least = d
 		}
 	}
 	return best

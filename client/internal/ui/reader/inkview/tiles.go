@@ -62,14 +62,18 @@ func (t *tileCache) close() {
 
 func (t *tileCache) clear() {
 	t.discardTiles()
-	t.tiles, t.tilesAtNextScale, t.scale, t.nextScale = map[image.Point]*tile{}, nil, 0, 0
+	t.tiles = map[image.Point]*tile{}
+	t.tilesAtNextScale = nil
+	t.scale = 0
+	t.nextScale = 0
 	t.cancelJob()
 	t.runPendingRemovals(t.latestJobSequenceNumber)
 }
 
 // cancelJob stops the rasterizer, and ignores the tiles that it has not delivered yet.
 func (t *tileCache) cancelJob() {
-	if t.latestJobSequenceNumber++; t.jobRunning {
+	t.latestJobSequenceNumber++
+	if t.jobRunning {
 		t.rasterizer.submit(rasterJob{})
 	}
 	t.jobRunning = false
@@ -212,7 +216,8 @@ func (tl *tile) show(in *fyne.Container, rotate func(*image.RGBA) *image.RGBA) {
 		tl.canvasImage.ScaleMode = fastScaleMode()
 		in.Objects = append(in.Objects, tl.canvasImage)
 	}
-	tl.canvasImage.Image, tl.canvasImage.Hidden = whole, false
+	tl.canvasImage.Image = whole
+	tl.canvasImage.Hidden = false
 	tl.canvasImage.Refresh()
 }
 
@@ -227,8 +232,10 @@ func (tl *tile) place(placement pageview.Placement, scale float64) {
 
 // discard frees the tile's pixels and texture. Fyne would keep both for a minute.
 func (tl *tile) discard() {
-	if tl.pixels = nil; tl.canvasImage != nil {
-		tl.canvasImage.Image, tl.canvasImage.Hidden = nil, true
+	tl.pixels = nil
+	if tl.canvasImage != nil {
+		tl.canvasImage.Image = nil
+		tl.canvasImage.Hidden = true
 		canvas.Refresh(tl.canvasImage)
 	}
 }
@@ -268,7 +275,9 @@ func (t *tileCache) finishRasterJob() {
 	t.jobRunning = false
 	if t.tilesAtNextScale != nil {
 		t.discardTiles()
-		t.tiles, t.tilesAtNextScale, t.scale = t.tilesAtNextScale, nil, t.nextScale
+		t.tiles = t.tilesAtNextScale
+		t.tilesAtNextScale = nil
+		t.scale = t.nextScale
 		for _, tl := range t.tiles {
 			tl.show(t.container, t.rotateImage)
 		}
@@ -281,10 +290,12 @@ func (t *tileCache) requestTiles(scale float64, pageBounds, visible image.Rectan
 	if t.scale == 0 && t.tilesAtNextScale == nil {
 		t.scale, t.nextScale = scale, scale // there are no old tiles to keep showing, so show each new one as it arrives
 	} else if scale != t.scale && scale != t.nextScale {
-		t.tilesAtNextScale, t.nextScale = map[image.Point]*tile{}, scale
+		t.tilesAtNextScale = map[image.Point]*tile{}
+		t.nextScale = scale
 		t.cancelJob()
 	} else if scale == t.scale && t.tilesAtNextScale != nil {
-		t.tilesAtNextScale, t.nextScale = nil, scale // back to the previous scale
+		t.tilesAtNextScale = nil
+		t.nextScale = scale // back to the previous scale
 		t.cancelJob()
 	}
 	have := t.tiles
@@ -312,7 +323,8 @@ func (t *tileCache) requestTiles(scale float64, pageBounds, visible image.Rectan
 		return
 	}
 	t.latestJobSequenceNumber++
-	t.jobRunning, t.tilesOfJob = true, missing
+	t.jobRunning = true
+	t.tilesOfJob = missing
 	t.rasterizer.submit(rasterJob{sequenceNumber: t.latestJobSequenceNumber, pixelsPerPoint: scale, strokes: t.strokes, page: t.page, colorMode: t.brush.colorMode, pageBounds: pageBounds, tiles: missing})
 }
 
@@ -351,7 +363,8 @@ func (t *tileCache) setPage(page pageview.PagePixels) {
 	if page == t.page {
 		return
 	}
-	if t.page = page; page != (pageview.PagePixels{}) {
+	t.page = page
+	if page != (pageview.PagePixels{}) {
 		t.invalidate(slices.DeleteFunc(slices.Clone(t.strokes), func(s ink.Stroke) bool { return !s.Tool.UsesMultiplyBlend() }))
 	}
 }

@@ -94,7 +94,8 @@ func TestStrokeOnEmptyTileCausesFrame(t *testing.T) {
 	s := ink.Stroke{ID: "stroke000001", Page: 1, Tool: ink.Pen, Width: 2}
 	s.Ink, _ = ink.Box{MinX: 100, MinY: 100, MaxX: 140, MaxY: 120}.Pack()
 	d.model.Shared = d.model.Shared.Apply(ink.StrokeAdded{Stroke: s}, "other", time.Time{})
-	if d.Show(d.model); changes != 1 {
+	d.Show(d.model)
+	if changes != 1 {
 		t.Errorf("%d frames were requested, want 1", changes)
 	}
 }

@@ -121,7 +121,8 @@ func (v *View) Close() {
 
 // SetFingerWrites sets whether a finger or the mouse uses the tool. A pen always does, and turns this off.
 func (v *View) SetFingerWrites(enabled bool) {
-	if v.inkRouter.FingerWrites = enabled; !enabled {
+	v.inkRouter.FingerWrites = enabled
+	if !enabled {
 		v.InterruptGesture()
 		v.ClearSelection()
 	}
@@ -146,7 +147,8 @@ func paperOf(p pageview.Placement) ink.Paper {
 func (v *View) PaperOf(target annotations.StrokeDestination) ink.Paper {
 	p := v.Paper()
 	if target.IsShared {
-		p.HasMargin, p.BlankPages = false, 0
+		p.HasMargin = false
+		p.BlankPages = 0
 	}
 	return p
 }
@@ -186,8 +188,10 @@ func (v *View) update() {
 	target.IsShared = false
 	if page != v.pageNumber || target != v.target {
 		v.InterruptGesture()
-		v.pageNumber, v.target = page, target
-		v.erasedStrokeIDs, v.erasedStrokeFragments = map[string]bool{}, nil
+		v.pageNumber = page
+		v.target = target
+		v.erasedStrokeIDs = map[string]bool{}
+		v.erasedStrokeFragments = nil
 		v.ClearSelection()
 		v.tiles.clear()
 		v.tiles.strokes = nil
@@ -327,7 +331,8 @@ func (v *View) SetPlacement(placement pageview.Placement) {
 		return
 	}
 	if placement.ColorMode != v.placement.ColorMode || placement.Rotation != v.placement.Rotation || paperOf(placement) != v.Paper() {
-		v.tiles.brush.colorMode, v.tiles.rotateImage = placement.ColorMode, placement.Rotate
+		v.tiles.brush.colorMode = placement.ColorMode
+		v.tiles.rotateImage = placement.Rotate
 		v.tiles.clear()
 	}
 	moved := placement.ColorMode != v.placement.ColorMode || placement.Rotation != v.placement.Rotation || placement.Page != v.placement.Page || placement.X != v.placement.X || placement.Y != v.placement.Y || placement.Zoom != v.placement.Zoom || placement.PixelsPerUnit != v.placement.PixelsPerUnit || placement.ViewSize != v.placement.ViewSize ||
@@ -380,7 +385,9 @@ func (v *View) scheduleTileRequest() {
 		if v.awaitedScale == scale && v.awaitedPause == pause {
 			return
 		}
-		if v.awaitedScale, v.awaitedPause = scale, pause; v.redrawTimer != nil {
+		v.awaitedScale = scale
+		v.awaitedPause = pause
+		if v.redrawTimer != nil {
 			v.redrawTimer.Stop()
 		}
 		v.redrawTimer = time.AfterFunc(pause, func() { mainthread.Do(v.requestTiles) })
@@ -390,7 +397,8 @@ func (v *View) scheduleTileRequest() {
 }
 
 func (v *View) requestTiles() {
-	if v.awaitedScale = 0; v.closed || v.pageNumber == 0 {
+	v.awaitedScale = 0
+	if v.closed || v.pageNumber == 0 {
 		return
 	}
 	v.tiles.requestTiles(pixelsPerPoint(v.placement), pageBoundsInPixels(v.placement), v.placement.VisiblePixels())

@@ -80,7 +80,8 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 	d.View = New(d.page, Callbacks{
 		OnStroke: func(to annotations.StrokeDestination, s ink.Stroke) {
 			s.Page, s.Version = to.Page, to.Version
-			d.savedStrokes, d.savedTargets = append(d.savedStrokes, s), append(d.savedTargets, to)
+			d.savedStrokes = append(d.savedStrokes, s)
+			d.savedTargets = append(d.savedTargets, to)
 			layer := &d.model.Private
 			if to.IsShared {
 				layer = &d.model.Shared

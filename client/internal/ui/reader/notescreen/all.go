@@ -51,10 +51,12 @@ func (v *allPage) loadMore() {
 	if v.data.IsLoading {
 		return
 	}
-	v.data.IsLoading, v.data.ErrorCode = true, ""
+	v.data.IsLoading = true
+	v.data.ErrorCode = ""
 	v.Library.Notes(v.data.Next, func(next library.NoteList, err error) {
 		mainthread.DoAfterTap(func() {
-			v.data.IsLoading, v.data.ErrorCode = false, device.ErrorCode(err)
+			v.data.IsLoading = false
+			v.data.ErrorCode = device.ErrorCode(err)
 			if err == nil && slices.Contains(v.Shell.Views(), shell.View(v)) {
 				v.add(next)
 			}
@@ -64,12 +66,14 @@ func (v *allPage) loadMore() {
 }
 
 func (v *allPage) add(next library.NoteList) {
-	v.data.Next, v.data.CachedOnly = next.Next, next.CachedOnly
+	v.data.Next = next.Next
+	v.data.CachedOnly = next.CachedOnly
 	for _, m := range next.Meetings {
 		if slices.ContainsFunc(v.data.Meetings, func(o protocol.MeetingNotes) bool { return o.Meeting.ID == m.Meeting.ID }) {
 			continue // a new meeting has shifted the batches
 		}
-		if v.data.Meetings = append(v.data.Meetings, m); len(v.opened) < meetingsOpenedAtOnce {
+		v.data.Meetings = append(v.data.Meetings, m)
+		if len(v.opened) < meetingsOpenedAtOnce {
 			v.open(m.Meeting.ID)
 		}
 	}
@@ -122,7 +126,8 @@ func (v *allPage) Draw() fyne.CanvasObject {
 
 // buildMeeting returns the summary of an opened meeting, and otherwise a row that opens it.
 func (v *allPage) buildMeeting(m protocol.MeetingNotes) fyne.CanvasObject {
-	id, title := m.Meeting.ID, display.JoinWithDots(m.Meeting.Title, datefmt.Date(m.Meeting.Starts.Local()))
+	id := m.Meeting.ID
+	title := display.JoinWithDots(m.Meeting.Title, datefmt.Date(m.Meeting.Starts.Local()))
 	if meeting.IsShelfID(id) {
 		title = display.ShelfTitle(id != meeting.SharedShelfID)
 	}

@@ -28,7 +28,8 @@ func (l *list) saveActions() []fyne.CanvasObject {
 	b := widget.NewButton(i18n.T("summary.save"), widget.ButtonTinted, func() {
 		l.isSavingPDF = true
 		pane.Fetch(l.Shell.Host, protocol.GetNoteSummary.At(l.meetingID), func(file protocol.File, err error) {
-			if l.isSavingPDF = false; err == nil {
+			l.isSavingPDF = false
+			if err == nil {
 				l.Shell.Host.Save(file.Name, file.Data, l.Shell.Host.Lifecycle.MainThreadCallback(l.Shell.ShowCommandResult))
 			}
 			l.Shell.ShowCommandResult(err)
@@ -108,7 +109,8 @@ const maxFileNameAttempts = 1000
 
 // Create implements annotations.DownloadFolder. It appends a number if the name is taken.
 func (d exportFolder) Create(name string) (annotations.OutputFile, error) {
-	stem, extension := strings.TrimSuffix(name, ".pdf"), ".pdf"
+	stem := strings.TrimSuffix(name, ".pdf")
+	extension := ".pdf"
 	for n := 1; n <= maxFileNameAttempts; n++ {
 		if n > 1 {
 			name = fmt.Sprintf("%s (%d)%s", stem, n, extension)

@@ -46,12 +46,15 @@ func newList(a *Area, meetingID string, pictures *pictureLoader) *list {
 // load updates the list and returns its model. It drops what it holds of pages that have left the summary.
 func (l *list) load() any {
 	old := l.pages
-	l.summary, l.pages, l.totalPages = l.Notes.Summary(l.meetingID), map[pageKey]*page{}, 0
+	l.summary = l.Notes.Summary(l.meetingID)
+	l.pages = map[pageKey]*page{}
+	l.totalPages = 0
 	var listed []*page
 	for _, item := range l.summary.Items {
 		for _, d := range item.Documents {
 			for _, noted := range d.Pages {
-				if l.totalPages++; l.totalPages > l.maxPages {
+				l.totalPages++
+				if l.totalPages > l.maxPages {
 					continue
 				}
 				key := pageKey{item.ID, noted.PageRef, d.IsConfidential || d.IsReplaced}
@@ -60,7 +63,8 @@ func (l *list) load() any {
 					p = &page{pageKey: key}
 				}
 				p.setNotes(noted)
-				l.pages[key], listed = p, append(listed, p)
+				l.pages[key] = p
+				listed = append(listed, p)
 			}
 		}
 	}
@@ -91,7 +95,8 @@ func (l *list) build() fyne.CanvasObject {
 			objects = append(objects, l.speakingNoteCard(item))
 		}
 		for _, d := range item.Documents {
-			objects, listed = append(objects, l.buildDocument(item.ID, d)...), listed+len(d.Pages)
+			objects = append(objects, l.buildDocument(item.ID, d)...)
+			listed = listed + len(d.Pages)
 		}
 	}
 	return l.withActions(objects)
@@ -100,7 +105,8 @@ func (l *list) build() fyne.CanvasObject {
 // withActions puts the notes between their buttons. A panel has the button for the PDF in its header.
 func (l *list) withActions(objects []fyne.CanvasObject) fyne.CanvasObject {
 	var write *widget.Button
-	above, below := widget.NewWrappingRow(8), widget.NewWrappingRow(8)
+	above := widget.NewWrappingRow(8)
+	below := widget.NewWrappingRow(8)
 	if l.isPanel {
 		above = below
 	}

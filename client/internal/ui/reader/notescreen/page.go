@@ -89,7 +89,8 @@ func (l *list) loadText(pages []*page) {
 		if load.err == nil {
 			load.doc, load.err = l.LoadDocument(l.meetingID, p.item, p.notes.Hash)
 		}
-		if errorByHash[p.notes.Hash] = load.err; load.doc != nil || load.err != nil {
+		errorByHash[p.notes.Hash] = load.err
+		if load.doc != nil || load.err != nil {
 			loads = append(loads, load)
 		}
 	}
@@ -121,14 +122,20 @@ func (l *list) fetchText(loads []*textLoad) {
 
 // apply stores the result in the page, and reports whether its entries may have changed.
 func (t *textLoad) apply() bool {
-	p, hadFailed := t.page, !t.page.failedAt.IsZero()
-	if p.failedAt = (time.Time{}); t.err != nil {
+	p := t.page
+	hadFailed := !t.page.failedAt.IsZero()
+	p.failedAt = (time.Time{})
+	if t.err != nil {
 		clock.UpdateAfter(retryDelay)
-		if p.failedAt = time.Now(); hadFailed {
+		p.failedAt = time.Now()
+		if hadFailed {
 			return false
 		}
 	}
-	if p.doc, p.content, p.wasTextReplaced = t.doc, (notesummary.Content{}), t.wasReplaced; t.doc != nil {
+	p.doc = t.doc
+	p.content = (notesummary.Content{})
+	p.wasTextReplaced = t.wasReplaced
+	if t.doc != nil {
 		w, h := t.doc.PageSize(p.at.Page)
 		p.content = notesummary.Content{Width: float64(w), Height: float64(h), Text: t.text}
 	}

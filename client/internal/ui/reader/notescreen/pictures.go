@@ -37,7 +37,8 @@ func newPictureLoader(scroll *widget.Scroll) *pictureLoader {
 // schedule calls update once the current layout is finished.
 func (l *pictureLoader) schedule() {
 	if !l.isBusy {
-		l.isBusy, l.startedAt = true, time.Now()
+		l.isBusy = true
+		l.startedAt = time.Now()
 		go mainthread.Do(l.update)
 	}
 }
@@ -53,12 +54,15 @@ func (l *pictureLoader) update() {
 			e.picture.Image = nil
 			e.picture.Refresh()
 		case distance < loadDistance && (e.picture.Image == nil || !e.retryAt.IsZero() && l.startedAt.After(e.retryAt)):
-			if missing = append(missing, e); distance < least {
-				nearest, least = e.page, distance
+			missing = append(missing, e)
+			if distance < least {
+				nearest = e.page
+				least = distance
 			}
 		}
 	})
-	if l.isBusy = nearest != nil; l.isBusy {
+	l.isBusy = nearest != nil
+	if l.isBusy {
 		go l.draw(*nearest, slices.DeleteFunc(missing, func(e *entry) bool { return e.page != nearest }))
 	}
 }
@@ -100,7 +104,8 @@ func (l *pictureLoader) draw(p page, entries []*entry) {
 	}
 	mainthread.Do(func() {
 		for i, e := range entries {
-			e.picture.Image, e.retryAt = images[i], retryAt
+			e.picture.Image = images[i]
+			e.retryAt = retryAt
 			e.picture.Refresh()
 		}
 		l.update()

@@ -52,7 +52,8 @@ func (r *row) Describe() a11y.Description {
 
 func (r *row) contentBounds(width float32) (x, y, w, h float32) {
 	padding := theme.Scaled(rowPadding)
-	switch x, y = padding, padding; {
+	x, y = padding, padding
+	switch {
 	case r.label.Text() == "":
 	case width < theme.Scaled(minWidthForLabelBeside), r.pictured != nil && width < theme.Scaled(minWidthForPictureBeside):
 		y += r.label.HeightFor(width) + padding/3
@@ -74,7 +75,8 @@ func (r *row) CreateRenderer() fyne.WidgetRenderer {
 	ring := render.NewRect()
 	layout := func(size fyne.Size) {
 		x, y, w, h := r.contentBounds(size.Width)
-		padding, width := theme.Scaled(rowPadding), theme.Scaled(labelWidth)
+		padding := theme.Scaled(rowPadding)
+		width := theme.Scaled(labelWidth)
 		render.Place(r.label, padding, padding, width, r.label.HeightFor(width))
 		render.Place(r.content, x, y, w, h)
 		widget.PlaceFocusRing(ring, size)
@@ -151,7 +153,8 @@ func (q *quote) CreateRenderer() fyne.WidgetRenderer {
 		marks.Resize(size)
 		marks.Objects = nil
 		for i, line := range q.text.WrapLines(size.Width) {
-			mark, box := canvas.NewRectangle(fill), widget.StyleBody.Measure(line)
+			mark := canvas.NewRectangle(fill)
+			box := widget.StyleBody.Measure(line)
 			render.Place(mark, 0, float32(i)*box.Height, box.Width, box.Height)
 			marks.Objects = append(marks.Objects, mark)
 		}

@@ -20,7 +20,8 @@ import (
 
 // EditSpeakingNote opens the editor of the user's speaking note on an agenda item.
 func (a *Area) EditSpeakingNote(meetingID string, item meeting.ItemID) {
-	note, field := a.Notes.SpeakingNote(meetingID, item), input.NewTextArea(i18n.T("summary.speaking_private"), "", 8)
+	note := a.Notes.SpeakingNote(meetingID, item)
+	field := input.NewTextArea(i18n.T("summary.speaking_private"), "", 8)
 	field.SetTextAndMoveToEnd(note.Text)
 	draft := pane.NewDraft(a.Shell.Drafts, "speaking/"+meetingID+"/"+string(item), field)
 	submit := func() bool {
@@ -52,7 +53,8 @@ func (a *Area) SpeakingNoteSection(meetingID string, item meeting.ItemID) displa
 		}
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("summary.speaking_write"), ShowChevron: true}
 		if note.Text != "" {
-			data.Title, data.Subtitle = i18n.T("summary.speaking"), preview(note.Text)
+			data.Title = i18n.T("summary.speaking")
+			data.Subtitle = preview(note.Text)
 		}
 		return []fyne.CanvasObject{widget.NewCard(data, func() { a.EditSpeakingNote(meetingID, item) })}
 	}}

@@ -43,9 +43,14 @@ const (
 var scribble = stroke("pen", ink.Pen, 610, 500, 630, 540, 650, 500, 670, 540, 720, 510)
 
 func sampleFake() *screentest.Fake {
-	f, note, old := screentest.SignedInFake(), stroke("note", ink.Note, 600, 400, 780, 450), notedPage(5)
+	f := screentest.SignedInFake()
+	note := stroke("note", ink.Note, 600, 400, 780, 450)
+	old := notedPage(5)
 	f.Doc.PageText = screentest.PageWithText(quoted)
-	note.Text, note.AttachedTo, old.IsBookmarked, old.IsOnOldVersion = comment, "mark", true, true
+	note.Text = comment
+	note.AttachedTo = "mark"
+	old.IsBookmarked = true
+	old.IsOnOldVersion = true
 	pages := []notesummary.Page{notedPage(2, stroke("mark", ink.TextHighlight, 85, 400, 200, 414), note, scribble), old}
 	f.NoteSummary = annotations.Summary{IsLoaded: true, OffersSpeakingNotes: true, Items: []notesummary.Item{{ID: "i2", Number: "2",
 		Title: "Dự toán ngân sách năm 2027", SpeakingNote: speech, Documents: []notesummary.Document{{Title: "Tờ trình 12/TTr-STC", Pages: pages}}}}}
@@ -88,7 +93,8 @@ func openAll(s *screentest.Harness) {
 }
 
 func cases() []screentest.Case {
-	vi, open := screentest.VietnameseOptions(1), func(s *screentest.Harness) { openPanel(s) }
+	vi := screentest.VietnameseOptions(1)
+	open := func(s *screentest.Harness) { openPanel(s) }
 	vi.SaveFile = func(fyne.Window, string, []byte, func(error)) {}
 	dark := vi
 	dark.Preferences.Mode = theme.Dark
@@ -108,7 +114,8 @@ func TestEntryOpensItsPlaceInTheOpenReader(t *testing.T) {
 	s.OpenReader("m")
 	reader := s.TopView()
 	openPanel(s)
-	if s.Tap(quoted); s.TopView() != reader || !s.HasRecordedCommand("document i2 d1 1 2") {
+	s.Tap(quoted)
+	if s.TopView() != reader || !s.HasRecordedCommand("document i2 d1 1 2") {
 		t.Errorf("opened %s after %q", s.TopViewTypeName(), s.Fake.RecordedCommands)
 	}
 }
@@ -121,7 +128,8 @@ func TestEntryOnTheMinutesOpensThemUnlessTheyWereReplaced(t *testing.T) {
 		s := start(t, f)
 		openPanel(s)
 		panel := s.TopView()
-		if s.Tap(comment); (s.TopView() == panel) != isReplaced || s.HasRecordedCommand("document i2 d1 1 2") {
+		s.Tap(comment)
+		if (s.TopView() == panel) != isReplaced || s.HasRecordedCommand("document i2 d1 1 2") {
 			t.Errorf("replaced %v: opened %s after %q", isReplaced, s.TopViewTypeName(), s.Fake.RecordedCommands)
 		}
 	}
@@ -141,9 +149,11 @@ func TestQuotesVanishWhenADocumentBecomesConfidential(t *testing.T) {
 
 func TestOwnWritingIsShownWithoutTheDocument(t *testing.T) {
 	f := sampleFake()
-	f.Doc, f.DocumentLoadErr = nil, device.NewError("network")
+	f.Doc = nil
+	f.DocumentLoadErr = device.NewError("network")
 	s := start(t, f)
-	if openPanel(s); !s.ShowsText(comment) || !s.ShowsText(i18n.T("summary.not_loaded")) {
+	openPanel(s)
+	if !s.ShowsText(comment) || !s.ShowsText(i18n.T("summary.not_loaded")) {
 		t.Error("the note or the reason is missing")
 	}
 }
@@ -176,14 +186,17 @@ func TestMeetingsAreLoadedInBatchesAndOpenedOnDemand(t *testing.T) {
 	s := start(t, f)
 	openAll(s)
 	s.Tap(i18n.T("library.more_notes"))
-	if s.RunQueuedWork(); s.ShowsText(i18n.T("library.more_notes")) || s.HasRecordedCommand("open older") {
+	s.RunQueuedWork()
+	if s.ShowsText(i18n.T("library.more_notes")) || s.HasRecordedCommand("open older") {
 		t.Error("the second batch must be the last one, and not opened")
 	}
 	s.Tap("older")
-	if s.Tap(quoted); s.TopViewTypeName() != "*readerscreen.Page" {
+	s.Tap(quoted)
+	if s.TopViewTypeName() != "*readerscreen.Page" {
 		t.Errorf("a note opened %s", s.TopViewTypeName())
 	}
-	if s.OpenPlace(shell.PlaceHome); !s.HasRecordedCommand("leave older") {
+	s.OpenPlace(shell.PlaceHome)
+	if !s.HasRecordedCommand("leave older") {
 		t.Error("the meeting stays open")
 	}
 }
@@ -193,7 +206,8 @@ func TestSpeakingNoteKeepsItsDraft(t *testing.T) {
 	s := start(t, sampleFake())
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("summary.speaking"))
-	if s.TapDialogButton(i18n.T("common.save")); s.HasRecordedCommand(`speaking note i2 "` + speech + `"`) {
+	s.TapDialogButton(i18n.T("common.save"))
+	if s.HasRecordedCommand(`speaking note i2 "` + speech + `"`) {
 		t.Error("an unchanged note was sent")
 	}
 	s.Tap(i18n.T("summary.speaking"))
@@ -201,7 +215,8 @@ func TestSpeakingNoteKeepsItsDraft(t *testing.T) {
 	s.TapDialogButton(i18n.T("common.cancel"))
 	openPanel(s)
 	s.Tap(speech)
-	if s.TapDialogButton(i18n.T("common.save")); !s.HasRecordedCommand(`speaking note i2 "` + speech + ` Hết."`) {
+	s.TapDialogButton(i18n.T("common.save"))
+	if !s.HasRecordedCommand(`speaking note i2 "` + speech + ` Hết."`) {
 		t.Errorf("commands = %q", s.Fake.RecordedCommands)
 	}
 }

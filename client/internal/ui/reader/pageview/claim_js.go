@@ -18,7 +18,8 @@ func captureBrowserPointer(v *PageView, pos fyne.Position) bool {
 				v.input.startTime = v.input.startTime.Add(v.input.now() - e.Time)
 			}
 			if e.Phase == pointer.Down || v.Size() != size { // finding the position traverses all widgets
-				origin, size = fyne.CurrentApp().Driver().AbsolutePositionForObject(v), v.Size()
+				origin = fyne.CurrentApp().Driver().AbsolutePositionForObject(v)
+				size = v.Size()
 			}
 			e.X, e.Y = e.X-origin.X, e.Y-origin.Y
 			v.input.handleEvents([]pointer.Event{e})

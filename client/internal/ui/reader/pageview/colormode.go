@@ -55,7 +55,8 @@ func (v *PageView) updateBackgroundColor() {
 	case ColorModeSepia:
 		v.objects.background.FillColor = sepiaBackground
 	case ColorModeNight:
-		v.objects.background.FillColor, ink = nightBackground, theme.PageBackground
+		v.objects.background.FillColor = nightBackground
+		ink = theme.PageBackground
 	}
 	v.objects.loadingText.SetStyle(widget.StyleSecondary.Centered().Colored(ink))
 }
@@ -75,7 +76,8 @@ func (p ColorMode) applyCancellable(img *image.RGBA, shouldContinue func() bool)
 	b := img.Bounds()
 	out := image.NewRGBA(b)
 	for y := range b.Dy() {
-		from, to := img.Pix[y*img.Stride:y*img.Stride+4*b.Dx()], out.Pix[y*out.Stride:]
+		from := img.Pix[y*img.Stride : y*img.Stride+4*b.Dx()]
+		to := out.Pix[y*out.Stride:]
 		for i := 0; i+3 < len(from); i += 4 {
 			to[i], to[i+1], to[i+2] = p.MapColor(from[i], from[i+1], from[i+2])
 			to[i+3] = from[i+3]

@@ -19,7 +19,8 @@ func TestColorModes(t *testing.T) {
 	if ColorModeNormal.Apply(img) != img {
 		t.Error("white paper makes a picture anew")
 	}
-	dark, warm := ColorModeNight.Apply(img), ColorModeSepia.Apply(img)
+	dark := ColorModeNight.Apply(img)
+	warm := ColorModeSepia.Apply(img)
 	if dark.Bounds() != img.Bounds() || warm.Bounds() != img.Bounds() {
 		t.Fatalf("bounds %v %v", dark.Bounds(), warm.Bounds())
 	}
@@ -65,7 +66,8 @@ func TestHighlightPositions(t *testing.T) {
 	shown := func() (n int, last *canvas.Rectangle) {
 		for _, o := range d.objects.highlights.Objects {
 			if box, ok := o.(*canvas.Rectangle); ok && !box.Hidden {
-				n, last = n+1, box
+				n = n + 1
+				last = box
 			}
 		}
 		return n, last

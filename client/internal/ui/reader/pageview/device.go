@@ -123,7 +123,8 @@ func (v *PageView) releaseUnusedBitmaps() {
 	}
 	used := map[image.Image]bool{}
 	for _, view := range append(slices.Clip(v.adjacentViews), v) {
-		used[view.fullResolutionRender.bitmap], used[view.wholePageRender.bitmap] = true, true
+		used[view.fullResolutionRender.bitmap] = true
+		used[view.wholePageRender.bitmap] = true
 		for _, r := range view.prefetchedRendersByPage {
 			used[r.bitmap] = true
 		}

@@ -72,7 +72,8 @@ func TestDevicePagesArePreparedAheadAndReleased(t *testing.T) {
 	if n := source.countBitmaps(func(b *pdfrendertest.Bitmap) bool { return !b.Released.Load() }); n != 0 {
 		t.Errorf("%d bitmaps were never released", n)
 	}
-	if n := source.countBitmaps(func(b *pdfrendertest.Bitmap) bool { return b.Uploaded.Load() && b.Copied.Load() }); n != 0 || len(source.requestCounts) != 0 {
+	n := source.countBitmaps(func(b *pdfrendertest.Bitmap) bool { return b.Uploaded.Load() && b.Copied.Load() })
+	if n != 0 || len(source.requestCounts) != 0 {
 		t.Errorf("%d pages were copied to the Go heap; requests for images: %v", n, source.requestCounts)
 	}
 }
@@ -138,8 +139,10 @@ func TestOverlayReadsUnrotatedPartOfPage(t *testing.T) {
 		for turns := range 4 {
 			f.SetRotation(turns)
 			f.runUntil("the page is rendered", f.isFullyRendered)
-			pixels, area := f.placement(true, 0, 0, 1).Pixels, image.Rect(10, 150, 60, 220)
-			whole, part := pixels.Read(image.Rect(-9, -9, 999, 999)), pixels.Read(area)
+			pixels := f.placement(true, 0, 0, 1).Pixels
+			area := image.Rect(10, 150, 60, 220)
+			whole := pixels.Read(image.Rect(-9, -9, 999, 999))
+			part := pixels.Read(area)
 			if part.Rect != area || part.RGBAAt(20, 200) != whole.RGBAAt(20, 200) || pixels.Read(area.Add(image.Pt(999, 0))) != nil {
 				t.Errorf("%d turns: got the area %v with the pixel %v, want %v", turns, part.Rect, part.RGBAAt(20, 200), whole.RGBAAt(20, 200))
 			}
@@ -153,7 +156,8 @@ func TestOverlayReadsUnrotatedPartOfPage(t *testing.T) {
 func TestBackgroundIsNotPaintedUnderBitmap(t *testing.T) {
 	f := newViewFixture(t, newDeviceSource(), fyne.NewSize(300, 300))
 	f.runUntil("the page is rendered", f.isFullyRendered)
-	background, border := f.objects.background, f.objects.border[0]
+	background := f.objects.background
+	border := f.objects.border[0]
 	if background.FillColor != color.Transparent || background.StrokeWidth != 0 || border.Hidden {
 		t.Error("a rendered page must have a border and no background")
 	}

@@ -34,7 +34,8 @@ func (g pageGeometry) width() float32  { return g.pageWidth * g.zoom }
 func (g pageGeometry) height() float32 { return g.pageHeight * g.zoom }
 
 func (g pageGeometry) fitZoom(mode FitMode) float32 {
-	w, h := g.adjacentPagesWidthLeft+g.pageWidth+g.adjacentPagesWidthRight, g.pageHeight+g.adjacentPagesHeightBelow
+	w := g.adjacentPagesWidthLeft + g.pageWidth + g.adjacentPagesWidthRight
+	h := g.pageHeight + g.adjacentPagesHeightBelow
 	if g.continuous || g.blankPages > 0 {
 		h = g.pageHeight
 	}
@@ -73,13 +74,15 @@ func (g *pageGeometry) clampZoomAndOffset() {
 	} else {
 		g.zoom = min(max(g.zoom, g.minZoom()), maxZoom)
 	}
-	left, above := g.adjacentPagesWidthLeft*g.zoom, g.adjacentPagesHeightAbove*g.zoom
+	left := g.adjacentPagesWidthLeft * g.zoom
+	above := g.adjacentPagesHeightAbove * g.zoom
 	if g.fitMode == FitText {
 		t := g.textRangeWithMargin()
 		g.offsetX = (t.from+t.to)/2*g.zoom - g.viewWidth/2
 	}
 	g.offsetX = clampOffset(g.offsetX+left, g.width()+left+g.adjacentPagesWidthRight*g.zoom, g.viewWidth, g.marginFor(g.viewWidth)) - left
-	wanted, height := g.offsetY, g.height()+g.adjacentPagesHeightBelow*g.zoom
+	wanted := g.offsetY
+	height := g.height() + g.adjacentPagesHeightBelow*g.zoom
 	g.offsetY = clampOffset(wanted+above, height+above, g.viewHeight, g.marginFor(g.viewHeight)) - above
 	if g.coveredHeight > 0 {
 		g.offsetY = max(g.offsetY, min(wanted, height-g.viewHeight+g.coveredHeight))
@@ -112,10 +115,12 @@ func (g *pageGeometry) zoomAt(factor, atX, atY float32) {
 	if !g.valid() || factor <= 0 {
 		return
 	}
-	px, py := (g.offsetX+atX)/g.zoom, (g.offsetY+atY)/g.zoom
+	px := (g.offsetX + atX) / g.zoom
+	py := (g.offsetY + atY) / g.zoom
 	g.fitMode = FitFree
 	g.zoom = min(max(g.zoom*factor, g.minZoom()), maxZoom)
-	g.offsetX, g.offsetY = px*g.zoom-atX, py*g.zoom-atY
+	g.offsetX = px*g.zoom - atX
+	g.offsetY = py*g.zoom - atY
 	g.clampZoomAndOffset()
 }
 
@@ -136,7 +141,8 @@ func (g pageGeometry) visiblePageRect() PageRect {
 		return PageRect{}
 	}
 	left, top := max(g.offsetX, 0), max(g.offsetY, 0)
-	right, bottom := min(g.offsetX+g.viewWidth, g.width()), min(g.offsetY+g.viewHeight, g.height())
+	right := min(g.offsetX+g.viewWidth, g.width())
+	bottom := min(g.offsetY+g.viewHeight, g.height())
 	return PageRect{left / g.zoom, top / g.zoom, max(right-left, 0) / g.zoom, max(bottom-top, 0) / g.zoom}
 }
 
@@ -174,7 +180,8 @@ func (g pageGeometry) newRenderPlan(page int, scale float32) renderPlan {
 	p := renderPlan{page: page, pageWidth: max(round(g.width()*scale), 1), pageHeight: max(round(g.height()*scale), 1)}
 	all := image.Rect(0, 0, p.pageWidth, p.pageHeight)
 	view := image.Rect(floor(g.offsetX*scale), floor(g.offsetY*scale), ceil((g.offsetX+g.viewWidth)*scale), ceil((g.offsetY+g.viewHeight)*scale))
-	p.region, p.visible = view.Inset(-min(view.Dx(), view.Dy())/4).Intersect(all), view.Intersect(all)
+	p.region = view.Inset(-min(view.Dx(), view.Dy()) / 4).Intersect(all)
+	p.visible = view.Intersect(all)
 	if visible := view.Dx() * view.Dy(); p.pageWidth*p.pageHeight <= visible*3/2 {
 		p.region = all
 	}

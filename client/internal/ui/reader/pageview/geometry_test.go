@@ -26,12 +26,14 @@ func TestGeometryStaysInBounds(t *testing.T) {
 				g.fitMode = FitMode(rapid.IntRange(0, 2).Draw(t, "fit"))
 				g.clampZoomAndOffset()
 			case 3:
-				g.viewWidth, g.viewHeight = size.Draw(t, "vw"), size.Draw(t, "vh")
+				g.viewWidth = size.Draw(t, "vw")
+				g.viewHeight = size.Draw(t, "vh")
 				g.clampZoomAndOffset()
 			case 4:
 				g.showRect(PageRect{d.Draw(t, "x"), d.Draw(t, "y"), d.Draw(t, "w"), d.Draw(t, "h")})
 			default:
-				g.pageWidth, g.pageHeight = size.Draw(t, "pw"), size.Draw(t, "ph")
+				g.pageWidth = size.Draw(t, "pw")
+				g.pageHeight = size.Draw(t, "ph")
 				g.scrollToTop()
 			}
 			v := g.visiblePageRect()
@@ -52,7 +54,8 @@ func TestTwoFingersThatScrollKeepTheFit(t *testing.T) {
 		g := pageGeometry{viewWidth: 1180, viewHeight: 700, pageWidth: 595, pageHeight: 842, fitMode: FitWidth}
 		g.zoom = g.fitZoom(FitWidth)
 		g.zoomAt(factor, 500, 300)
-		if g.snapToFit(); g.fitMode != want {
+		g.snapToFit()
+		if g.fitMode != want {
 			t.Errorf("after a factor of %v: mode %v, want %v", factor, g.fitMode, want)
 		}
 	}

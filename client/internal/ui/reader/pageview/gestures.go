@@ -94,7 +94,8 @@ func (v *PageView) continuePan(g pointer.Gesture) {
 // endPan turns the page after a swipe, or a drag past the top or bottom edge, that has not scrolled. Otherwise it starts
 // inertial scrolling.
 func (v *PageView) endPan(g pointer.Gesture) {
-	d, distance := v.drag, float32(0)
+	d := v.drag
+	distance := float32(0)
 	v.drag = dragState{}
 	switch {
 	case d.hasScrolled || !g.IsLifted:

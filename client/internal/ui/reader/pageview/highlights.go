@@ -34,7 +34,8 @@ func (v *PageView) SetHighlights(page int, highlights []Highlight) {
 	if len(v.highlights) == 0 && len(highlights) == 0 {
 		return
 	}
-	v.highlightPage, v.highlights = page, highlights[:min(len(highlights), maxHighlights)]
+	v.highlightPage = page
+	v.highlights = highlights[:min(len(highlights), maxHighlights)]
 	v.placeObjects()
 }
 
@@ -68,7 +69,8 @@ func (v *PageView) placeHighlights(pageShown bool) {
 	}
 	for i, o := range layer.Objects {
 		box, _ := o.(*canvas.Rectangle)
-		if box.Hidden = i >= len(marks); box.Hidden {
+		box.Hidden = i >= len(marks)
+		if box.Hidden {
 			continue
 		}
 		styleHighlight(box, marks[i])
@@ -83,12 +85,16 @@ func (v *PageView) placeHighlights(pageShown bool) {
 var addedTextColor, removedTextColor = color.NRGBA{R: 0x2E, G: 0xA0, B: 0x43, A: 0x50}, color.NRGBA{R: 0xC6, G: 0x28, B: 0x28, A: 0xB0}
 
 func styleHighlight(box *canvas.Rectangle, m Highlight) {
-	box.FillColor, box.StrokeColor, box.StrokeWidth = highlightColor, nil, 0
+	box.FillColor = highlightColor
+	box.StrokeColor = nil
+	box.StrokeWidth = 0
 	switch {
 	case m.DrawAsMarginLine:
 		box.FillColor = currentHighlightBorder
 	case m.IsCurrent:
-		box.FillColor, box.StrokeColor, box.StrokeWidth = currentHighlightColor, currentHighlightBorder, 2
+		box.FillColor = currentHighlightColor
+		box.StrokeColor = currentHighlightBorder
+		box.StrokeWidth = 2
 	}
 	if m.IsAdded {
 		box.FillColor = addedTextColor

@@ -25,7 +25,8 @@ type pageInput struct {
 }
 
 func (in *pageInput) init(v *PageView) {
-	in.view, in.startTime = v, time.Now()
+	in.view = v
+	in.startTime = time.Now()
 	in.recognizer.DetectDoubleTap = true
 }
 
@@ -241,7 +242,8 @@ func (v *PageView) handleWheel(w pointer.WheelEvent) {
 	if v.wheelOverscroll > 0 {
 		step = -1
 	}
-	v.wheelOverscroll, v.lastWheelPageTurnAt = 0, now
+	v.wheelOverscroll = 0
+	v.lastWheelPageTurnAt = now
 	v.requestPage(v.pageNumberAfterStep(step))
 }
 

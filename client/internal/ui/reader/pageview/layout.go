@@ -148,8 +148,12 @@ func (v *PageView) geometryFor(page int) pageGeometry {
 // adjacent pages extend around it.
 func (v *PageView) withPageSize(g pageGeometry, page int) pageGeometry {
 	g.pageWidth, g.pageHeight = v.pageSize(page)
-	g.adjacentPagesWidthLeft, g.adjacentPagesWidthRight, g.adjacentPagesHeightAbove, g.adjacentPagesHeightBelow = 0, 0, 0, 0
-	g.noteMarginRatio, g.blankPages = v.space.MarginRatio, float32(v.space.BlankPages[page])
+	g.adjacentPagesWidthLeft = 0
+	g.adjacentPagesWidthRight = 0
+	g.adjacentPagesHeightAbove = 0
+	g.adjacentPagesHeightBelow = 0
+	g.noteMarginRatio = v.space.MarginRatio
+	g.blankPages = float32(v.space.BlankPages[page])
 	g.textHorizontalRange = v.textRanges.forPageSize(g.pageWidth, g.pageHeight)
 	switch {
 	case v.layout == Continuous:
@@ -233,16 +237,19 @@ func (v *PageView) adjacentPageNumbers() []int {
 		return nil
 	}
 	var out []int
-	c, last := v.pageOffsets(), v.lastPage()
+	c := v.pageOffsets()
+	last := v.lastPage()
 	top := func(n int) float32 { return v.geometry.width()*float32(c[n-1]-c[v.page-1]) - v.geometry.offsetY }
 	down, up := v.page+1, v.page-1
 	for before := -1; len(out) != before && len(out) < maxAdjacentPageViews; { // alternate between the sides, so that neither stays blank
 		before = len(out)
 		if down <= last && top(down) < v.geometry.viewHeight {
-			out, down = append(out, down), down+1
+			out = append(out, down)
+			down = down + 1
 		}
 		if up >= 1 && top(up+1) > 0 {
-			out, up = append(out, up), up-1
+			out = append(out, up)
+			up = up - 1
 		}
 	}
 	if down <= last {
@@ -277,7 +284,8 @@ func (v *PageView) placeAdjacentViews() {
 			if len(free) == 0 {
 				free = append(free, v.newAdjacentView())
 			}
-			l, free = free[0], free[1:]
+			l = free[0]
+			free = free[1:]
 		}
 		v.placeAdjacentView(l, page)
 	}
@@ -285,7 +293,9 @@ func (v *PageView) placeAdjacentViews() {
 		if !l.objects.clip.Hidden {
 			changed = true
 			l.objects.clip.Hide()
-			l.page, l.fullResolutionRender, l.prefetchedRendersByPage = 0, renderedPage{}, map[int]renderedPage{}
+			l.page = 0
+			l.fullResolutionRender = renderedPage{}
+			l.prefetchedRendersByPage = map[int]renderedPage{}
 			l.placeObjects()
 		}
 	}
@@ -300,7 +310,10 @@ func (v *PageView) placeAdjacentViews() {
 // objects are added to v, so that v receives all input events.
 func (v *PageView) newAdjacentView() *PageView {
 	l := NewPageView()
-	l.parent, l.colorMode, l.rotation, l.source = v, v.colorMode, v.rotation, v.source
+	l.parent = v
+	l.colorMode = v.colorMode
+	l.rotation = v.rotation
+	l.source = v.source
 	l.page = 0
 	if v.OnNewAdjacentView != nil {
 		v.OnNewAdjacentView(l)
@@ -319,8 +332,11 @@ func (v *PageView) placeAdjacentView(adjacentView *PageView, page int) {
 		adjacentView.startRenderer()
 	}
 	if fresh {
-		adjacentView.page, adjacentView.loadErr, adjacentView.fullResolutionRender = page, nil, v.cachedRender(page)
-		adjacentView.prefetchedRendersByPage, adjacentView.previewsByPage = map[int]renderedPage{}, map[int]*image.RGBA{}
+		adjacentView.page = page
+		adjacentView.loadErr = nil
+		adjacentView.fullResolutionRender = v.cachedRender(page)
+		adjacentView.prefetchedRendersByPage = map[int]renderedPage{}
+		adjacentView.previewsByPage = map[int]*image.RGBA{}
 		if small := v.previewsByPage[page]; small != nil {
 			adjacentView.previewsByPage[page] = small
 		}
@@ -392,7 +408,8 @@ func (v *PageView) updateCurrentPageAfterScroll() {
 	if v.layout != Continuous || v.source == nil || !v.geometry.valid() || v.OnPageTurn == nil {
 		return
 	}
-	c, last := v.pageOffsets(), v.lastPage()
+	c := v.pageOffsets()
+	last := v.lastPage()
 	line := float64(v.geometry.offsetY+0.4*v.geometry.viewHeight)/float64(v.geometry.width()) + c[v.page-1]
 	page := v.page
 	for page < last && c[page] <= line {
@@ -430,7 +447,11 @@ func (v *PageView) closeAdjacentViews() {
 	for _, l := range v.adjacentViews {
 		l.release()
 		l.wholePageRender = renderedPage{}
-		l.source, l.fullResolutionRender, l.page, l.prefetchedRendersByPage, l.previewsByPage = nil, renderedPage{}, 0, nil, nil
+		l.source = nil
+		l.fullResolutionRender = renderedPage{}
+		l.page = 0
+		l.prefetchedRendersByPage = nil
+		l.previewsByPage = nil
 		l.objects.clip.Hide()
 		l.placeObjects()
 	}

@@ -153,7 +153,8 @@ func TestContinuousLayoutInvariants(t *testing.T) {
 		v.buildObjects()
 		defer v.Close()
 		pages := rapid.IntRange(1, 40).Draw(rt, "pages")
-		v.geometry.viewWidth, v.geometry.viewHeight = 900, 700
+		v.geometry.viewWidth = 900
+		v.geometry.viewHeight = 700
 		v.SetLayout(Continuous)
 		v.SetSource(&blockingMixedSource{mixedSizeSource{gradientSource: gradientSource{pages: pages}, sizes: sizes}}, 1)
 		var wish int
@@ -172,12 +173,14 @@ func TestContinuousLayoutInvariants(t *testing.T) {
 					break
 				}
 				before := pagePositions(v)
-				at, zoom := before[wish], v.geometry.width()
+				at := before[wish]
+				zoom := v.geometry.width()
 				v.SetPage(wish)
 				if v.page != wish {
 					rt.Fatalf("at %d, wished for %d", v.page, wish)
 				}
-				if after := pagePositions(v); at != "" && !positionsWithin(at, after[wish], 1) && math.Abs(float64(v.geometry.width()-zoom)) < 0.01 {
+				after := pagePositions(v)
+				if at != "" && !positionsWithin(at, after[wish], 1) && math.Abs(float64(v.geometry.width()-zoom)) < 0.01 {
 					rt.Fatalf("page %d moved from %s to %s", wish, at, after[wish])
 				}
 			}
@@ -194,7 +197,8 @@ func checkContinuousLayout(t *rapid.T, v *PageView) {
 	}
 	for i := 1; i < len(all); i++ {
 		a, b := all[i-1].geometry, all[i].geometry
-		if gap := (-b.offsetY) - (-a.offsetY + a.height()); b.pageWidth > 0 && all[i].page == all[i-1].page+1 && (gap < 0 || gap > 0.05*a.width()+1) {
+		gap := (-b.offsetY) - (-a.offsetY + a.height())
+		if b.pageWidth > 0 && all[i].page == all[i-1].page+1 && (gap < 0 || gap > 0.05*a.width()+1) {
 			t.Fatalf("between page %d and %d are %.1f", all[i-1].page, all[i].page, gap)
 		}
 	}

@@ -20,13 +20,15 @@ func (v *PageView) SetLinks(page int, areas []PageRect) {
 	if len(l.rects) == 0 && len(areas) == 0 {
 		return
 	}
-	l.page, l.rects = page, areas
+	l.page = page
+	l.rects = areas
 	v.placeObjects()
 }
 
 // placeLinks positions the link underlines on the page.
 func (v *PageView) placeLinks(pageShown bool) {
-	l, layer := &v.links, v.objects.links
+	l := &v.links
+	layer := v.objects.links
 	var parts []PageRect
 	if pageShown && l.page == v.page {
 		parts = l.rects
@@ -37,10 +39,12 @@ func (v *PageView) placeLinks(pageShown bool) {
 		layer.Objects = append(layer.Objects, line)
 	}
 	for i, line := range l.underlines {
-		if line.Hidden = i >= len(parts); line.Hidden {
+		line.Hidden = i >= len(parts)
+		if line.Hidden {
 			continue
 		}
-		p, thick := parts[i], theme.Scaled(1.5)
+		p := parts[i]
+		thick := theme.Scaled(1.5)
 		render.StyleRect(line, theme.AccentColor, "", 0, 0)
 		high := thick / max(v.geometry.zoom, 1e-6)
 		at, size := v.viewRect(PageRect{p.X, p.Y + p.H - high, p.W, high})

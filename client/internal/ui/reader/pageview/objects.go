@@ -16,14 +16,18 @@ import (
 
 func (v *PageView) buildObjects() {
 	p := &v.objects
-	p.background, p.preview, p.fullResolutionImage = render.NewRect(), &canvas.Image{}, &canvas.Image{}
+	p.background = render.NewRect()
+	p.preview = &canvas.Image{}
+	p.fullResolutionImage = &canvas.Image{}
 	p.preview.ScaleMode = previewScaleMode()
 	p.loadingText = widget.NewText(i18n.T("reader.loading"), widget.StyleSecondary.Centered().Colored(theme.TextOnPage))
 	retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, v.Retry).WithIcon(icons.RefreshCw)
 	p.errorPanel = container.NewStack(widget.NewPanel(widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.T("reader.failed_help"), retry)))
-	p.highlights, p.writingSpace = container.NewWithoutLayout(), container.NewWithoutLayout()
+	p.highlights = container.NewWithoutLayout()
+	p.writingSpace = container.NewWithoutLayout()
 	p.adjacentViews = newAdjacentViewLayer()
-	p.selection, p.links = container.NewWithoutLayout(), container.NewWithoutLayout()
+	p.selection = container.NewWithoutLayout()
+	p.links = container.NewWithoutLayout()
 	p.border = [4]*canvas.Rectangle{render.NewRect(), render.NewRect(), render.NewRect(), render.NewRect()}
 	p.container = container.NewWithoutLayout(p.adjacentViews, p.writingSpace, p.background, p.border[0], p.border[1], p.border[2], p.border[3],
 		p.loadingText, p.preview, p.fullResolutionImage, p.links, p.highlights, p.selection)
@@ -47,7 +51,8 @@ func previewScaleMode() canvas.ImageScale {
 // placeBackground places the blank page and its border. Call it after the images are placed. Under a bitmap of the whole
 // page it draws only four lines, because a rectangle would double the GPU's work in each frame, even without a fill.
 func (v *PageView) placeBackground(shown bool, x, y, w, h float32) {
-	p, whole := &v.objects, v.wholePageRender.picture()
+	p := &v.objects
+	whole := v.wholePageRender.picture()
 	isCovered := whole != nil && (p.fullResolutionImage.Image == whole || p.preview.Image == whole)
 	// Make the background transparent instead of hiding it. The view requests repaints through the background object,
 	// and Fyne forgets which canvas a hidden object belongs to.
@@ -58,7 +63,8 @@ func (v *PageView) placeBackground(shown bool, x, y, w, h float32) {
 	}
 	render.Place(p.background, x-1, y-1, w+2, h+2)
 	for i, at := range [4][4]float32{{x - 1, y - 1, w + 2, 1}, {x - 1, y + h, w + 2, 1}, {x - 1, y, 1, h}, {x + w, y, 1, h}} {
-		if p.border[i].Hidden = !shown || !isCovered; !p.border[i].Hidden {
+		p.border[i].Hidden = !shown || !isCovered
+		if !p.border[i].Hidden {
 			render.StyleRect(p.border[i], theme.SeparatorColor, "", 0, 0)
 			render.Place(p.border[i], at[0], at[1], at[2], at[3])
 		}

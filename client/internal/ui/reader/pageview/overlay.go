@@ -71,7 +71,8 @@ func (v *PageView) placement(pageShown bool, x, y, scale float32) Placement {
 	w, h := v.unrotatedSize()
 	p := Placement{ColorMode: v.colorMode, Page: v.page, X: x, Y: y, Zoom: v.geometry.zoom, W: w, H: h, Rotation: int(v.rotation), ViewSize: fyne.NewSize(v.geometry.viewWidth, v.geometry.viewHeight), PixelsPerUnit: scale}
 	p.RenderPause = renderPause(v.isPinching)
-	p.HasMargin, p.BlankPages = v.geometry.noteMarginRatio > 0, int(v.geometry.blankPages)
+	p.HasMargin = v.geometry.noteMarginRatio > 0
+	p.BlankPages = int(v.geometry.blankPages)
 	if r := v.fullResolutionRender; !v.objects.fullResolutionImage.Hidden {
 		p.Pixels = PagePixels{r.img, r.bitmap, r.renderPlan, v.rotation}
 	}
@@ -89,16 +90,21 @@ type PagePixels struct {
 // Read returns the rendered part of an area, or nil if there is none. Both are in pixels of the whole unrotated page. The
 // result must not be modified. Read may be called from any goroutine. In a browser it waits for the GPU, so keep areas small.
 func (p PagePixels) Read(area image.Rectangle) *image.RGBA {
-	back, unrotated := (4 - p.rotation).normalize(), p.rotation.unrotatePlan(p.plan)
-	if area = area.Intersect(unrotated.region); area.Empty() {
+	back := (4 - p.rotation).normalize()
+	unrotated := p.rotation.unrotatePlan(p.plan)
+	area = area.Intersect(unrotated.region)
+	if area.Empty() {
 		return nil
 	}
 	part := back.unrotatePixels(area, unrotated.pageWidth, unrotated.pageHeight).Sub(p.plan.region.Min)
 	var img *image.RGBA
 	if p.img != nil {
 		img, _ = p.img.SubImage(part.Add(p.img.Rect.Min)).(*image.RGBA)
-	} else if img = p.bitmap.Read(part); img == nil {
-		return nil
+	} else {
+		img = p.bitmap.Read(part)
+		if img == nil {
+			return nil
+		}
 	}
 	return moveImage(back.rotateImage(img), area.Min)
 }

@@ -21,8 +21,10 @@ func textColumnAt(img *image.RGBA, x, y float32) (left, right float32, ok bool) 
 	ink := nonBlankPixelColumns(img, max(int((y-textColumnScanHeightFraction)*float32(h)), 0), min(int((y+textColumnScanHeightFraction)*float32(h)), h))
 	at := min(max(int(x*float32(w)), 0), w-1)
 	gap := max(int(minGapBetweenTextColumns*float32(w)), 2)
-	from, to := findColumnEdge(ink, at, -1, gap), findColumnEdge(ink, at, 1, gap)
-	left, right = float32(from)/float32(w), float32(to+1)/float32(w)
+	from := findColumnEdge(ink, at, -1, gap)
+	to := findColumnEdge(ink, at, 1, gap)
+	left = float32(from) / float32(w)
+	right = float32(to+1) / float32(w)
 	return left, right, right-left >= minTextColumnWidth
 }
 
@@ -47,7 +49,8 @@ func nonBlankPixelColumns(img *image.RGBA, top, bottom int) []bool {
 func findColumnEdge(hasInk []bool, start, step, gap int) int {
 	last, white := start, 0
 	for x := start; x >= 0 && x < len(hasInk) && white < gap; x += step {
-		if white++; hasInk[x] {
+		white++
+		if hasInk[x] {
 			last, white = x, 0
 		}
 	}

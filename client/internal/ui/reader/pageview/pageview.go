@@ -129,9 +129,16 @@ func (v *PageView) SetSource(source Source, page int) {
 		return
 	}
 	v.release()
-	v.source, v.loadErr, v.fullResolutionRender, v.rectToScrollIntoView = source, nil, renderedPage{}, nil
-	v.cachedPageOffsets, v.reusableRendersByPage, v.lastScrolledToPage, v.textRanges = nil, nil, 0, nil
-	v.prefetchedRendersByPage, v.previewsByPage = map[int]renderedPage{}, map[int]*image.RGBA{}
+	v.source = source
+	v.loadErr = nil
+	v.fullResolutionRender = renderedPage{}
+	v.rectToScrollIntoView = nil
+	v.cachedPageOffsets = nil
+	v.reusableRendersByPage = nil
+	v.lastScrolledToPage = 0
+	v.textRanges = nil
+	v.prefetchedRendersByPage = map[int]renderedPage{}
+	v.previewsByPage = map[int]*image.RGBA{}
 	v.releaseUnusedBitmaps()
 	if source == nil {
 		v.Refresh()
@@ -176,7 +183,9 @@ func (v *PageView) Close() {
 		return
 	}
 	v.release()
-	v.closed, v.source, v.fullResolutionRender = true, nil, renderedPage{}
+	v.closed = true
+	v.source = nil
+	v.fullResolutionRender = renderedPage{}
 	clear(v.prefetchedRendersByPage)
 	v.releaseUnusedBitmaps()
 	v.Refresh()
@@ -230,7 +239,10 @@ func (v *PageView) SetPage(page int) {
 	if v.layout == Continuous && page != v.lastScrolledToPage || !stays {
 		g = v.geometryFor(page)
 	}
-	v.page, v.loadErr, v.wheelOverscroll, v.lastScrolledToPage = page, nil, 0, 0
+	v.page = page
+	v.loadErr = nil
+	v.wheelOverscroll = 0
+	v.lastScrolledToPage = 0
 	v.geometry = g
 	v.geometry.clampZoomAndOffset()
 	v.fullResolutionRender = v.cachedRender(page)
@@ -370,7 +382,8 @@ func (v *PageView) onRendered(renderer *pageRenderer, result renderedPage) {
 		v.placeObjects()
 		return
 	}
-	v.fullResolutionRender, v.loadErr = result, nil
+	v.fullResolutionRender = result
+	v.loadErr = nil
 	v.placeObjects()
 }
 
@@ -406,7 +419,8 @@ func (v *PageView) CreateRenderer() fyne.WidgetRenderer {
 			v.placeObjects()
 			return
 		}
-		v.geometry.viewWidth, v.geometry.viewHeight = size.Width, size.Height
+		v.geometry.viewWidth = size.Width
+		v.geometry.viewHeight = size.Height
 		v.geometryChanged(true)
 	}
 	return render.NewRenderer(v, layout, v.MinSize, v.placeObjects, v.objects.clip)
@@ -421,14 +435,17 @@ func (v *PageView) placeObjects() {
 }
 
 func (v *PageView) placePage() {
-	p, scale := &v.objects, v.scale()
+	p := &v.objects
+	scale := v.scale()
 	if v.requestedScale != 0 && v.requestedScale != scale {
 		v.requestRender() // the window appeared, or moved to a screen with another scale
 	}
 	shown := v.source != nil && v.geometry.valid() && v.page > 0
-	x, y := snapToPixel(-v.geometry.offsetX, scale), snapToPixel(-v.geometry.offsetY, scale)
+	x := snapToPixel(-v.geometry.offsetX, scale)
+	y := snapToPixel(-v.geometry.offsetY, scale)
 	plan := v.geometry.newRenderPlan(v.page, scale)
-	w, h := float32(plan.pageWidth)/scale, float32(plan.pageHeight)/scale
+	w := float32(plan.pageWidth) / scale
+	h := float32(plan.pageHeight) / scale
 	fits := shown && v.fullResolutionRender.matches(plan)
 	if r := v.fullResolutionRender; r.bitmap != nil && r.region.Size() == r.size() {
 		v.wholePageRender = r

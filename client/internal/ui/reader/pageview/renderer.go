@@ -314,7 +314,8 @@ func (p *pageRenderer) loadPaletted(k imageKey) bool {
 		return false
 	}
 	if p.paletted == nil || p.palettedKey != k {
-		p.paletted, p.palettedKey = nil, k
+		p.paletted = nil
+		p.palettedKey = k
 		p.images.evictFor(bytesOfA4Image(k.width)) // the cache would otherwise fill up with previews
 		if img := source.PalettedImage(k.page, k.width); img != nil {
 			p.paletted = resample.NewPalettedRows(img, p.colorMode.MapColor)
@@ -371,9 +372,11 @@ func (p *pageRenderer) loadImage(k imageKey) (*image.RGBA, error) {
 // scaleRegion renders the plan's region from a whole-page image. It returns false if cancelled (see
 // resample.ScaleRegion).
 func scaleRegion(src *image.RGBA, plan renderPlan, newContinueCheck func() func() bool) (*image.RGBA, bool) {
-	region, origin := plan.region, src.Rect.Min
+	region := plan.region
+	origin := src.Rect.Min
 	dst := image.NewRGBA(image.Rect(0, 0, region.Dx(), region.Dy()))
-	kx, ky := float64(src.Rect.Dx())/float64(plan.pageWidth), float64(src.Rect.Dy())/float64(plan.pageHeight)
+	kx := float64(src.Rect.Dx()) / float64(plan.pageWidth)
+	ky := float64(src.Rect.Dy()) / float64(plan.pageHeight)
 	switch {
 	case kx == 1 && ky == 1:
 		imagedraw.Draw(dst, dst.Bounds(), src, region.Min.Add(origin), imagedraw.Src)

@@ -55,7 +55,8 @@ func (rot rotation) unrotateRect(p PageRect, w, h float32) PageRect {
 
 // unrotatePlan converts a plan for the rotated page to the matching plan for the unrotated page.
 func (rot rotation) unrotatePlan(p renderPlan) renderPlan {
-	p.region, p.visible = rot.unrotatePixels(p.region, p.pageWidth, p.pageHeight), rot.unrotatePixels(p.visible, p.pageWidth, p.pageHeight)
+	p.region = rot.unrotatePixels(p.region, p.pageWidth, p.pageHeight)
+	p.visible = rot.unrotatePixels(p.visible, p.pageWidth, p.pageHeight)
 	if rot.swapsAxes() {
 		p.pageWidth, p.pageHeight = p.pageHeight, p.pageWidth
 	}
@@ -115,7 +116,8 @@ func (rot rotation) rotateResult(p renderedPage) renderedPage {
 		return p
 	}
 	p.renderPlan = rot.rotatePlan(p.renderPlan)
-	p.img, p.preview = rot.rotateImage(p.img), rot.rotateImage(p.preview)
+	p.img = rot.rotateImage(p.img)
+	p.preview = rot.rotateImage(p.preview)
 	return p
 }
 

@@ -16,8 +16,10 @@ import (
 func TestRotationRoundTrips(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		q := rotation(rapid.IntRange(0, 3).Draw(t, "q"))
-		w, h := rapid.IntRange(1, 9).Draw(t, "w"), rapid.IntRange(1, 9).Draw(t, "h")
-		x, y := rapid.IntRange(0, w-1).Draw(t, "x"), rapid.IntRange(0, h-1).Draw(t, "y")
+		w := rapid.IntRange(1, 9).Draw(t, "w")
+		h := rapid.IntRange(1, 9).Draw(t, "h")
+		x := rapid.IntRange(0, w-1).Draw(t, "x")
+		y := rapid.IntRange(0, h-1).Draw(t, "y")
 		img := image.NewRGBA(image.Rect(0, 0, w, h))
 		img.SetRGBA(x, y, color.RGBA{1, 2, 3, 255})
 		out := q.rotateImage(img)
@@ -97,7 +99,8 @@ func (f *viewFixture) checkPixels(t *testing.T, src *gradientSource, quarterTurn
 	}
 	img := f.objects.fullResolutionImage
 	for _, share := range []float32{0.2, 0.5, 0.8} {
-		px, py := int(share*float32(s.img.Rect.Dx())), int(share*float32(s.img.Rect.Dy()))
+		px := int(share * float32(s.img.Rect.Dx()))
+		py := int(share * float32(s.img.Rect.Dy()))
 		at := img.Position().AddXY((float32(px)+0.5)/f.scale(), (float32(py)+0.5)/f.scale())
 		x, y := f.ToPageCoordinates(at)
 		got := s.img.RGBAAt(s.img.Rect.Min.X+px, s.img.Rect.Min.Y+py)
@@ -163,7 +166,8 @@ func TestExtremePageSizes(t *testing.T) {
 			d.SetLayout(layout)
 			for _, do := range []func(){func() { d.SetFitMode(FitPage) }, func() { d.SetFitMode(FitWidth) }, func() { d.ZoomBy(1000) }, func() { d.ZoomBy(0.0001) }, func() { d.ZoomBy(40) }} {
 				do()
-				seen, plan := d.VisibleRect(), d.geometry.newRenderPlan(1, 2)
+				seen := d.VisibleRect()
+				plan := d.geometry.newRenderPlan(1, 2)
 				if layout == OnePage && (seen.W <= 0 || seen.H <= 0) {
 					t.Errorf("%s, layout %d: nothing is in view", name, layout)
 				}

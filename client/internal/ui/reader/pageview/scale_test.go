@@ -59,7 +59,8 @@ func TestTiledRenderMatchesWholeRender(t *testing.T) {
 		plan.region = image.Rect(0, 0, plan.pageWidth, plan.pageHeight)
 		whole := image.NewRGBA(plan.region)
 		resample.ScaleRegion(resample.ImageRows{Image: page}, plan.size(), plan.region, whole, image.Point{}, neverCancel)
-		x, y := rapid.IntRange(0, plan.pageWidth-1).Draw(t, "x"), rapid.IntRange(0, plan.pageHeight-1).Draw(t, "y")
+		x := rapid.IntRange(0, plan.pageWidth-1).Draw(t, "x")
+		y := rapid.IntRange(0, plan.pageHeight-1).Draw(t, "y")
 		part := image.Rect(x, y, rapid.IntRange(x+1, plan.pageWidth).Draw(t, "right"), rapid.IntRange(y+1, plan.pageHeight).Draw(t, "bottom"))
 		need := tiledRowSource{w: tiles.w, h: tiles.h, tiles: map[image.Point]*resample.Tile{}}
 		g := need.tilesFor(plan, part)
@@ -80,7 +81,8 @@ func TestTiledRenderMatchesWholeRender(t *testing.T) {
 	for _, w := range []int{400, 700, 1100} {
 		plan := renderPlan{pageWidth: w, pageHeight: w * 620 / 700}
 		plan.region = image.Rect(0, 0, plan.pageWidth, plan.pageHeight)
-		got, want := image.NewRGBA(plan.region), image.NewRGBA(plan.region)
+		got := image.NewRGBA(plan.region)
+		want := image.NewRGBA(plan.region)
 		resample.ScaleRegion(tiles, plan.size(), plan.region, got, image.Point{}, neverCancel)
 		ximage.CatmullRom.Scale(want, want.Rect, page, page.Rect, ximage.Src, nil)
 		sum := 0

@@ -67,7 +67,9 @@ func (h *mouseDetector) observe(e pointer.Event) {
 		if dx != 0 || dy != 0 {
 			h.clicked = false
 		}
-		h.x, h.y, h.hasPosition = e.X, e.Y, true
+		h.x = e.X
+		h.y = e.Y
+		h.hasPosition = true
 	case pointer.Up, pointer.Cancel:
 		h.clicked = h.isMouse()
 		h.hoverMoveCount = 0
@@ -83,7 +85,8 @@ func (v *PageView) SetWords(page int, words []PageWord) {
 		return
 	}
 	had := c.active()
-	c.page, c.words = page, words
+	c.page = page
+	c.words = words
 	c.clear()
 	if had {
 		v.selectionChanged()
@@ -108,7 +111,11 @@ func (c *textSelection) active() bool {
 }
 
 func (c *textSelection) clear() {
-	c.firstWordIndex, c.lastWordIndex, c.startWordIndex, c.drag, c.pointerID = -1, -1, -1, dragNone, noPointerID
+	c.firstWordIndex = -1
+	c.lastWordIndex = -1
+	c.startWordIndex = -1
+	c.drag = dragNone
+	c.pointerID = noPointerID
 }
 
 func (v *PageView) selectionChanged() {
@@ -124,7 +131,8 @@ func (v *PageView) canSelect() bool { return v.selection.page == v.page && len(v
 // negative maxDistance means no limit.
 func (v *PageView) wordIndexAt(x, y, maxDistance float32) int {
 	px, py := v.ToPageCoordinates(fyne.NewPos(x, y))
-	best, at := float32(-1), -1
+	best := float32(-1)
+	at := -1
 	for i, w := range v.selection.words {
 		dx := max(w.Rect.X-px, px-w.Rect.X-w.Rect.W, 0)
 		dy := max(w.Rect.Y-py, py-w.Rect.Y-w.Rect.H, 0)
@@ -133,7 +141,8 @@ func (v *PageView) wordIndexAt(x, y, maxDistance float32) int {
 			continue
 		}
 		if at < 0 || d < best {
-			best, at = d, i
+			best = d
+			at = i
 		}
 	}
 	return at
@@ -145,7 +154,8 @@ func (v *PageView) extendSelection(wordIndex int) {
 	if wordIndex < 0 || c.startWordIndex < 0 {
 		return
 	}
-	first, last := min(c.startWordIndex, wordIndex), max(c.startWordIndex, wordIndex)
+	first := min(c.startWordIndex, wordIndex)
+	last := max(c.startWordIndex, wordIndex)
 	if first == c.firstWordIndex && last == c.lastWordIndex {
 		return
 	}
@@ -154,7 +164,9 @@ func (v *PageView) extendSelection(wordIndex int) {
 }
 
 func (v *PageView) startSelection(wordIndex int) {
-	v.selection.startWordIndex, v.selection.firstWordIndex, v.selection.lastWordIndex = wordIndex, -1, -1
+	v.selection.startWordIndex = wordIndex
+	v.selection.firstWordIndex = -1
+	v.selection.lastWordIndex = -1
 	v.extendSelection(wordIndex)
 }
 
@@ -212,7 +224,8 @@ func (v *PageView) selectOnLongPress(g pointer.Gesture) bool {
 		return false
 	}
 	v.startSelection(at)
-	v.selection.drag, v.selection.pointerID = dragBySelectionHandle, noPointerID
+	v.selection.drag = dragBySelectionHandle
+	v.selection.pointerID = noPointerID
 	return true
 }
 
@@ -233,7 +246,8 @@ func (v *PageView) handleSelectionDrag(e pointer.Event) bool {
 		if !v.beginSelectionHandleDrag(e.X, e.Y) {
 			return false
 		}
-		c.drag, c.pointerID = dragBySelectionHandle, e.ID
+		c.drag = dragBySelectionHandle
+		c.pointerID = e.ID
 		return true
 	case pointer.Move:
 		if c.drag != dragBySelectionHandle {
@@ -246,7 +260,8 @@ func (v *PageView) handleSelectionDrag(e pointer.Event) bool {
 			return false
 		}
 		mine := c.pointerID == e.ID
-		c.drag, c.pointerID = dragNone, noPointerID
+		c.drag = dragNone
+		c.pointerID = noPointerID
 		return mine
 	}
 	return false
@@ -287,9 +302,11 @@ func (v *PageView) beginSelectionHandleDrag(x, y float32) bool {
 // of the last.
 func (v *PageView) selectionHandlePositions() [2]fyne.Position {
 	c := &v.selection
-	a, b := c.words[c.firstWordIndex].Rect, c.words[c.lastWordIndex].Rect
+	a := c.words[c.firstWordIndex].Rect
+	b := c.words[c.lastWordIndex].Rect
 	half := theme.Scaled(selectionHandleSize) / 2
-	from, to := v.ToViewPosition(a.X, a.Y+a.H), v.ToViewPosition(b.X+b.W, b.Y+b.H)
+	from := v.ToViewPosition(a.X, a.Y+a.H)
+	to := v.ToViewPosition(b.X+b.W, b.Y+b.H)
 	return [2]fyne.Position{fyne.NewPos(from.X-half/2, from.Y+half), fyne.NewPos(to.X+half/2, to.Y+half)}
 }
 
@@ -301,11 +318,13 @@ func (c *textSelection) selectedRects() (out []PageRect) {
 	line := -1
 	for _, w := range c.words[c.firstWordIndex : c.lastWordIndex+1] {
 		if w.LineIndex != line {
-			out, line = append(out, w.Rect), w.LineIndex
+			out = append(out, w.Rect)
+			line = w.LineIndex
 			continue
 		}
 		p := &out[len(out)-1]
-		right, bottom := max(p.X+p.W, w.Rect.X+w.Rect.W), max(p.Y+p.H, w.Rect.Y+w.Rect.H)
+		right := max(p.X+p.W, w.Rect.X+w.Rect.W)
+		bottom := max(p.Y+p.H, w.Rect.Y+w.Rect.H)
 		p.X, p.Y = min(p.X, w.Rect.X), min(p.Y, w.Rect.Y)
 		p.W, p.H = right-p.X, bottom-p.Y
 	}
@@ -316,7 +335,8 @@ var selectionColor = color.NRGBA{R: 0x2B, G: 0x7A, B: 0xD1, A: 0x50}
 
 // placeSelection positions the selection and its handles on the page.
 func (v *PageView) placeSelection(pageShown bool) {
-	c, layer := &v.selection, v.objects.selection
+	c := &v.selection
+	layer := v.objects.selection
 	var parts []PageRect
 	if pageShown && c.page == v.page {
 		parts = c.selectedRects()
@@ -327,7 +347,8 @@ func (v *PageView) placeSelection(pageShown bool) {
 		layer.Objects = append([]fyne.CanvasObject{box}, layer.Objects...)
 	}
 	for i, box := range c.boxes {
-		if box.Hidden = i >= len(parts); box.Hidden {
+		box.Hidden = i >= len(parts)
+		if box.Hidden {
 			continue
 		}
 		at, size := v.viewRect(parts[i])
@@ -342,8 +363,11 @@ func (v *PageView) placeSelection(pageShown bool) {
 		h := c.handles[i]
 		h.Hidden = len(parts) == 0
 		if !h.Hidden {
-			h.FillColor, h.StrokeColor, h.StrokeWidth = theme.Color(theme.AccentColor), color.White, 2
-			at, side := v.selectionHandlePositions()[i], theme.Scaled(selectionHandleSize)
+			h.FillColor = theme.Color(theme.AccentColor)
+			h.StrokeColor = color.White
+			h.StrokeWidth = 2
+			at := v.selectionHandlePositions()[i]
+			side := theme.Scaled(selectionHandleSize)
 			h.Move(at.SubtractXY(side/2, side/2))
 			h.Resize(fyne.NewSquareSize(side))
 		}

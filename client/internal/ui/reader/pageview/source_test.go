@@ -58,7 +58,8 @@ func TestPalettedPagesAreShownInTheColorModeWithoutAnRGBACopy(t *testing.T) {
 			t.Errorf("the image of width %d has the levels %d and %d", w, left, right)
 		}
 	}
-	if f.Close(); len(source.requestCounts) > 0 {
+	f.Close()
+	if len(source.requestCounts) > 0 {
 		t.Errorf("requested %v", source.requestCounts)
 	}
 }

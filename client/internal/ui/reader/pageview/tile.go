@@ -24,7 +24,8 @@ func (s tiledRowSource) Row(y, x int, row []uint32) {
 	for i, c := range row {
 		if c != last || i == 0 {
 			r, g, b := s.colorMode.MapColor(byte(c), byte(c>>8), byte(c>>16)) //nolint:gosec // a byte each
-			last, shown = c, uint32(r)|uint32(g)<<8|uint32(b)<<16|c&(0xff<<24)
+			last = c
+			shown = uint32(r) | uint32(g)<<8 | uint32(b)<<16 | c&(0xff<<24)
 		}
 		row[i] = shown
 	}
@@ -46,7 +47,8 @@ func (s tiledRowSource) rawRow(y, x int, row []uint32) {
 				row[i] = 0xffffffff
 			}
 		}
-		row, x = row[n:], x+n
+		row = row[n:]
+		x = x + n
 	}
 }
 
@@ -61,7 +63,8 @@ func (s tiledRowSource) tilesFor(plan renderPlan, region image.Rectangle) image.
 
 // tileBounds returns the pixels of the scaled page that a tile covers.
 func (s tiledRowSource) tileBounds(plan renderPlan, tileCoord image.Point) image.Rectangle {
-	kx, ky := float64(plan.pageWidth)/float64(s.w), float64(plan.pageHeight)/float64(s.h)
+	kx := float64(plan.pageWidth) / float64(s.w)
+	ky := float64(plan.pageHeight) / float64(s.h)
 	return image.Rect(int(float64(tileCoord.X*TileSize)*kx), int(float64(tileCoord.Y*TileSize)*ky),
 		int(float64((tileCoord.X+1)*TileSize)*kx)+1, int(float64((tileCoord.Y+1)*TileSize)*ky)+1)
 }

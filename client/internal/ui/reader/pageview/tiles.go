@@ -32,7 +32,8 @@ func (p renderedPage) matches(plan renderPlan) bool {
 // pageWidthForTiles chooses the page width, in pixels, at which to fetch tiles. It returns the smallest available
 // width that is sharp enough for plan, or the largest width if none is.
 func (p *pageRenderer) pageWidthForTiles(plan renderPlan) int {
-	width, finest := TiledWidthLarge, TiledWidthLargest
+	width := TiledWidthLarge
+	finest := TiledWidthLargest
 	if f, ok := p.source.(HighResSource); ok {
 		finest = max(f.MaxTileWidth(plan.page), TiledWidthLargest)
 	}
@@ -153,7 +154,8 @@ func (j *tileJob) run() error {
 
 func (j *tileJob) result(img *image.RGBA) renderedPage {
 	out := j.renderer.preview(j.plan)
-	out.sourceWidth, out.img = j.source.w, img
+	out.sourceWidth = j.source.w
+	out.img = img
 	return out
 }
 
@@ -175,7 +177,8 @@ func (j *tileJob) fetch() error {
 		return context.Canceled
 	}
 	defer j.renderer.endFetch()
-	todo, results := make(chan image.Point), make(chan tileResult, len(j.missingTiles))
+	todo := make(chan image.Point)
+	results := make(chan tileResult, len(j.missingTiles))
 	var all sync.WaitGroup
 	for range min(maxConcurrentTileFetches, len(j.missingTiles)) {
 		all.Go(func() {
@@ -207,7 +210,8 @@ func (j *tileJob) collectResults(todo chan<- image.Point, results <-chan tileRes
 		var give chan<- image.Point
 		var at image.Point
 		if next < len(j.missingTiles) {
-			give, at = todo, j.missingTiles[next]
+			give = todo
+			at = j.missingTiles[next]
 		}
 		select {
 		case give <- at:
@@ -294,12 +298,14 @@ func (p *pageRenderer) beginFetch(page int, cancel context.CancelFunc) bool {
 	if p.pendingRequest != nil && p.pendingRequest.current.page != page {
 		return false
 	}
-	p.pageBeingFetched, p.cancel = page, cancel
+	p.pageBeingFetched = page
+	p.cancel = cancel
 	return true
 }
 
 func (p *pageRenderer) endFetch() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.pageBeingFetched, p.cancel = 0, nil
+	p.pageBeingFetched = 0
+	p.cancel = nil
 }

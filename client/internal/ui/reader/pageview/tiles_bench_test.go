@@ -33,7 +33,9 @@ func newPNGTileSource(b *testing.B) *pngTileSource {
 		tile.Pix[i] = 15
 	}
 	for range 150 { // lines and text cover about a tenth
-		x, y, long := random.IntN(TileSize-4), random.IntN(TileSize-4), random.IntN(60)
+		x := random.IntN(TileSize - 4)
+		y := random.IntN(TileSize - 4)
+		long := random.IntN(60)
 		for n := range long {
 			tile.Pix[y*TileSize+min(x+n, TileSize-1)] = uint8(random.IntN(16))
 			tile.Pix[min(y+n, TileSize-1)*TileSize+x] = uint8(random.IntN(16))
@@ -57,7 +59,10 @@ func (d *pngTileSource) Tile(context.Context, int, int, int, int) (*image.RGBA, 
 	p := img.(*image.Paletted)
 	out := image.NewRGBA(p.Rect)
 	for i, v := range p.Pix {
-		out.Pix[4*i], out.Pix[4*i+1], out.Pix[4*i+2], out.Pix[4*i+3] = v*17, v*17, v*17, 255
+		out.Pix[4*i] = v * 17
+		out.Pix[4*i+1] = v * 17
+		out.Pix[4*i+2] = v * 17
+		out.Pix[4*i+3] = 255
 	}
 	return out, nil
 }
@@ -101,7 +106,8 @@ func panDrawing(b *testing.B, zoom float32) {
 	before := heapMiB()
 	d := newViewFixture(b, newPNGTileSource(b), fyne.NewSize(1180, 820))
 	d.setScale(2)
-	d.geometry.fitMode, d.geometry.zoom = FitFree, zoom
+	d.geometry.fitMode = FitFree
+	d.geometry.zoom = zoom
 	d.geometryChanged(true)
 	d.runUntil("it is sharp", d.isFullyRendered)
 	crisp := func(dx, dy float32) time.Duration {
@@ -114,7 +120,9 @@ func panDrawing(b *testing.B, zoom float32) {
 	source := d.source.(*pngTileSource)
 	const frame = time.Second / 60
 	var coming, device, memory time.Duration
-	limit, rests, tiles := 0.0, 0, int64(0)
+	limit := 0.0
+	rests := 0
+	tiles := int64(0)
 	for b.Loop() {
 		for range 4 {
 			coming += d.averageFrameTime(40, -6, 8)

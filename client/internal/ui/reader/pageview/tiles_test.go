@@ -130,7 +130,8 @@ func TestTileResolutionMatchesScreen(t *testing.T) {
 		if plan.pageWidth <= ImageWidthLarge {
 			return // whole-page images are used instead of tiles
 		}
-		got, finest := p.pageWidthForTiles(plan), l.MaxTileWidth(1)
+		got := p.pageWidthForTiles(plan)
+		finest := l.MaxTileWidth(1)
 		if float64(got) < float64(plan.pageWidth)/1.05-1 && got < finest {
 			t.Fatalf("tiles of %d for %d pixels; there are some of %d", got, plan.pageWidth, finest)
 		}
@@ -152,7 +153,10 @@ func TestLargeDrawingStaysSharpWhilePanning(t *testing.T) {
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
 	d.setScale(2)
 	d.SetMargin(0)
-	d.geometry.fitMode, d.geometry.zoom, d.geometry.offsetX, d.geometry.offsetY = FitFree, maxZoom, 1000, 900
+	d.geometry.fitMode = FitFree
+	d.geometry.zoom = maxZoom
+	d.geometry.offsetX = 1000
+	d.geometry.offsetY = 900
 	d.geometryChanged(true)
 	d.runUntil("it is sharp", d.isFullyRendered)
 	check := func() {
@@ -188,7 +192,10 @@ func TestUsesLowerResolutionTilesIfFinerOnesAreRefused(t *testing.T) {
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
 	d.setScale(2)
 	d.OnLoadFailed = func(_ int, err error) { t.Errorf("failed: %v", err) }
-	d.geometry.fitMode, d.geometry.zoom, d.geometry.offsetX, d.geometry.offsetY = FitFree, maxZoom, 1000, 900
+	d.geometry.fitMode = FitFree
+	d.geometry.zoom = maxZoom
+	d.geometry.offsetX = 1000
+	d.geometry.offsetY = 900
 	d.geometryChanged(true)
 	d.runUntil("it is as sharp as it can be", d.isFullyRendered)
 	if got := d.PageView.fullResolutionRender.sourceWidth; got != TiledWidthLargest {
@@ -202,7 +209,10 @@ func TestPlaceholderTilesAreNotCached(t *testing.T) {
 	l.tilesAvailable.Store(false)
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
 	d.setScale(2)
-	d.geometry.fitMode, d.geometry.zoom, d.geometry.offsetX, d.geometry.offsetY = FitFree, maxZoom, 1000, 900
+	d.geometry.fitMode = FitFree
+	d.geometry.zoom = maxZoom
+	d.geometry.offsetX = 1000
+	d.geometry.offsetY = 900
 	d.geometryChanged(true)
 	d.runUntil("something stands in", func() bool { return d.PageView.fullResolutionRender.sourceWidth == protocol.TileWidthFine })
 	if d.PageView.fullResolutionRender.isBestQuality || d.loadErr != nil {
@@ -222,11 +232,15 @@ func TestTilesAreShownProgressively(t *testing.T) {
 	l := newStripedSource(800, 600)
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
 	d.setScale(2)
-	d.geometry.fitMode, d.geometry.zoom, d.geometry.offsetX, d.geometry.offsetY = FitFree, maxZoom, 1000, 900
+	d.geometry.fitMode = FitFree
+	d.geometry.zoom = maxZoom
+	d.geometry.offsetX = 1000
+	d.geometry.offsetY = 900
 	seen := d.geometry.newRenderPlan(1, d.scale()).visible
 	middle := seen.Min.Add(seen.Max).Div(2)
 	first := imageKey{page: 1, width: protocol.TileWidthFine, x: middle.X / TileSize, y: middle.Y / TileSize}
-	rest, asked := make(chan struct{}), make(chan imageKey, maxTiles)
+	rest := make(chan struct{})
+	asked := make(chan imageKey, maxTiles)
 	l.beforeTile = func(ctx context.Context, tile imageKey) error {
 		asked <- tile
 		if tile == first {

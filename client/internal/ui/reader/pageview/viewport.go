@@ -26,10 +26,12 @@ func (v *PageView) RestoreViewport(s ViewportState) {
 		return
 	}
 	if s.Width > 0 && v.geometry.pageWidth > 0 {
-		s.Fit, s.Zoom = FitFree, min(s.Width/v.geometry.pageWidth, maxZoom)
+		s.Fit = FitFree
+		s.Zoom = min(s.Width/v.geometry.pageWidth, maxZoom)
 	}
 	if s.Zoom > 0 {
-		v.geometry.fitMode, v.geometry.zoom = s.Fit, s.Zoom
+		v.geometry.fitMode = s.Fit
+		v.geometry.zoom = s.Zoom
 	}
 	if s.Page == v.page {
 		v.geometry.offsetX, v.geometry.offsetY = s.X, s.Y

@@ -20,7 +20,8 @@ func (v *PageView) SetWritingSpace(s WritingSpace) {
 	if s.MarginRatio == v.space.MarginRatio && maps.Equal(s.BlankPages, v.space.BlankPages) {
 		return
 	}
-	v.space, v.cachedPageOffsets = s, nil
+	v.space = s
+	v.cachedPageOffsets = nil
 	if v.source == nil {
 		return
 	}
@@ -56,7 +57,9 @@ func (v *PageView) placeWritingSpace(shown bool, x, y, w, h float32) {
 			layer.Objects = append(layer.Objects, render.NewRect())
 		}
 		sheet, _ := layer.Objects[i].(*canvas.Rectangle)
-		sheet.FillColor, sheet.StrokeColor, sheet.StrokeWidth = inMode(writingSpaceColor), inMode(sheetEdgeColor), 1
+		sheet.FillColor = inMode(writingSpaceColor)
+		sheet.StrokeColor = inMode(sheetEdgeColor)
+		sheet.StrokeWidth = 1
 		render.Place(sheet, a.X, a.Y, a.W, a.H)
 	}
 	layer.Objects = layer.Objects[:len(areas)]

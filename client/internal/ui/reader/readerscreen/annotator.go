@@ -65,7 +65,8 @@ func (r *Page) currentPageID() documentPageID {
 func newAnnotator(r *Page) *annotator {
 	p := &annotator{reader: r}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
-	a, id := r.Area, r.meetingID
+	a := r.Area
+	id := r.meetingID
 	p.view = inkview.New(r.pageView, inkview.Callbacks{
 		OnStroke: func(to annotations.StrokeDestination, s ink.Stroke) { p.showCommandResult(a.Ink.AddStroke(id, to, s)) },
 		OnErase: func(to annotations.StrokeDestination, all []annotations.EraseResult) {
@@ -120,9 +121,17 @@ func (p *annotator) model() annotatorState {
 	p.restoreNoteDraft()
 	r.showAdjacentInk()
 	v := p.inkState
-	v.Private, v.Shared, v.LiveStrokes, v.Laser, v.PendingCommandCount, v.Target.Page = ink.Layer{}, ink.Layer{}, nil, nil, 0, 0
+	v.Private = ink.Layer{}
+	v.Shared = ink.Layer{}
+	v.LiveStrokes = nil
+	v.Laser = nil
+	v.PendingCommandCount = 0
+	v.Target.Page = 0
 	if r.openSidePanel == noPanel {
-		v.Authors, v.AnnotatedPages, v.OldestSourceVersion, v.CanClear = nil, nil, 0, false
+		v.Authors = nil
+		v.AnnotatedPages = nil
+		v.OldestSourceVersion = 0
+		v.CanClear = false
 	}
 	return annotatorState{v, p.writingSpace(), p.view.FingerWrites(), r.usesPen, p.hasHiddenNotes(), p.isWritingLow(), p.view.SelectedStrokeCount()}
 }
@@ -139,7 +148,8 @@ func (p *annotator) isWritingLow() bool {
 
 func (p *annotator) onGesture(e pointer.Event) {
 	if e.Phase == pointer.Down {
-		if p.lowWritingPage = (agenda.Position{}); e.Y > p.reader.pageView.Size().Height-theme.Scaled(lowWritingHeight) {
+		p.lowWritingPage = (agenda.Position{})
+		if e.Y > p.reader.pageView.Size().Height-theme.Scaled(lowWritingHeight) {
 			p.lowWritingPage = p.reader.readerView.Position
 		}
 		p.reader.usesPen = p.reader.usesPen || e.Kind == pointer.KindPen
@@ -161,7 +171,8 @@ func (p *annotator) onGesture(e pointer.Event) {
 // hold pauses following, and keeps the page in place until release.
 func (p *annotator) hold() {
 	r := p.reader
-	if p.holdCount++; !r.isIndependent() && (!p.isHolding || r.readerView.IsFollowingPresenter) {
+	p.holdCount++
+	if !r.isIndependent() && (!p.isHolding || r.readerView.IsFollowingPresenter) {
 		p.isHolding = true
 		r.Reader.HoldPosition(r.meetingID, r.readerView.Position)
 	}
@@ -188,8 +199,11 @@ func (p *annotator) isToolActive() bool {
 
 // selectTool chooses the tool of the pen. Without a pen, it lets a finger use the tool.
 func (p *annotator) selectTool(tool annotations.Tool) {
-	r, settings := p.reader, p.inkState.Pen
-	r.usesPen, r.reflow.Enabled, settings.Tool = r.usesPen || pageview.WasPenUsedLast(), false, tool
+	r := p.reader
+	settings := p.inkState.Pen
+	r.usesPen = r.usesPen || pageview.WasPenUsedLast()
+	r.reflow.Enabled = false
+	settings.Tool = tool
 	if r.panelCoversPage() {
 		r.openSidePanel = noPanel
 	}
@@ -229,7 +243,9 @@ func (p *annotator) showChange(change annotations.InkChange, err error) agenda.P
 	v := p.reader.readerView
 	at := v.Position
 	if all := slices.Concat(change.Removed, change.Added); len(all) > 0 {
-		if at.Place.Version, at.Place.Page = all[0].Version, all[0].Page; at == v.Position || !v.CanTurnPageForAll {
+		at.Place.Version = all[0].Version
+		at.Place.Page = all[0].Page
+		if at == v.Position || !v.CanTurnPageForAll {
 			p.reader.ShowArea(at, all[0].Bounds())
 		}
 		p.view.ShowChange(change)
@@ -257,7 +273,8 @@ func (p *annotator) withLayerBorder(page fyne.CanvasObject) fyne.CanvasObject {
 		return page
 	}
 	edge := canvas.NewRectangle(color.Transparent)
-	edge.StrokeColor, edge.StrokeWidth = theme.Color(theme.SharedAnnotationColor), theme.Scaled(5)
+	edge.StrokeColor = theme.Color(theme.SharedAnnotationColor)
+	edge.StrokeWidth = theme.Scaled(5)
 	return container.NewStack(page, edge)
 }
 

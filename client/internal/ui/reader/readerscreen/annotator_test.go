@@ -64,7 +64,8 @@ func TestNotesOfAnEarlierVersion(t *testing.T) {
 	if !s.TapIcon(i18n.T("ink.left_on", 1)) || !s.HasRecordedCommand("document i2 d1 1 5") {
 		t.Errorf("commands: %q", s.Fake.RecordedCommands)
 	}
-	s.Fake.ReaderView.HasNewerVersion, s.Fake.ReaderView.CanTurnPageForAll = true, false
+	s.Fake.ReaderView.HasNewerVersion = true
+	s.Fake.ReaderView.CanTurnPageForAll = false
 	s.Redraw()
 	s.Tap(i18n.T("reader.open_new"))
 	if !s.HasRecordedCommand("newest") {
@@ -86,7 +87,8 @@ func TestAnnotationScreenshots(t *testing.T) {
 	en := func(m theme.Mode) shell.Options {
 		return shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: m, Scale: 1}}
 	}
-	tablet, phone := fyne.NewSize(1280, 800), fyne.NewSize(360, 740)
+	tablet := fyne.NewSize(1280, 800)
+	phone := fyne.NewSize(360, 740)
 	pages := func(s *screentest.Harness) {
 		r := newPage(screensUnderTest(s), "m")
 		s.Push(r)
@@ -115,7 +117,8 @@ func TestAnnotationScreenshots(t *testing.T) {
 		{"notes-left-vi-phone", func() *screentest.Fake { return withOldVersionNotes(fakeWithAnnotations(t)) }, vi(1), phone, func(s *screentest.Harness) { s.OpenReader("m") }},
 		{"notes-pages-vi", func() *screentest.Fake {
 			f := fakeWithAnnotations(t)
-			f.InkView.AnnotatedPages, f.ReaderView.BookmarkedPages = []int{2, 3, 6}, []int{3, 5}
+			f.InkView.AnnotatedPages = []int{2, 3, 6}
+			f.ReaderView.BookmarkedPages = []int{3, 5}
 			return f
 		}, vi(1), tablet, pages},
 		{"notes-pages-en-dark", func() *screentest.Fake { return fakeWithAnnotations(t) }, en(theme.Dark), phone, pages},
@@ -173,7 +176,8 @@ func TestPenDrawsAndLayerSelectorStaysVisible(t *testing.T) {
 	if !r.Back() || r.annotator.view.FingerWrites() || f.InkView.Target.IsShared {
 		t.Error("Back does not return to reading mode and the private layer")
 	}
-	f.InkView.CanWriteSharedLayer, f.InkView.SharingDeniedTranslationKey = false, "ink.why_locked"
+	f.InkView.CanWriteSharedLayer = false
+	f.InkView.SharingDeniedTranslationKey = "ink.why_locked"
 	s.Update()
 	if s.TapIcon(i18n.T("reader.private_layer")) || f.InkView.Target.IsShared {
 		t.Error("the shared layer is selected although the chair has locked it")

@@ -58,7 +58,10 @@ func (a *Area) OpenSearch(meetingID string) {
 func (a *Area) OpenSearchResults(meetingID string) { a.Shell.Push(newSearchScreen(a, meetingID)) }
 
 // ForgetUser forgets the recently read documents, and whether a pen was used.
-func (a *Area) ForgetUser() { a.recentByMeeting, a.usesPen = nil, false }
+func (a *Area) ForgetUser() {
+	a.recentByMeeting = nil
+	a.usesPen = false
+}
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {

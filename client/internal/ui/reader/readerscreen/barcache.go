@@ -76,8 +76,12 @@ func (r *Page) UpdateInPlace() bool {
 // and the state of the page-turn buttons are left out.
 func modelForToolbars(m readerModel) readerModel {
 	v := &m.View
-	v.Page, v.Position.Place.Page = 0, min(v.Position.Place.Page, 1)
-	v.HasPreviousPage, v.HasNextPage, v.CanGoBack, v.CanGoForward = false, false, false, false
+	v.Page = 0
+	v.Position.Place.Page = min(v.Position.Place.Page, 1)
+	v.HasPreviousPage = false
+	v.HasNextPage = false
+	v.CanGoBack = false
+	v.CanGoForward = false
 	if !v.IsAwayFromPresentedPage { // the back-to-presenter button is hidden
 		v.Presenting.Position.Place.Page = min(v.Presenting.Position.Place.Page, 1)
 	}

@@ -17,13 +17,16 @@ import (
 func TestBarsAreReusedOnPageTurn(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = screentest.ViewFollowingPresenter()
-	f.ReaderView.DocumentHash, f.ReaderView.PageCount = "", 27 // the page content is irrelevant
+	f.ReaderView.DocumentHash = ""
+	f.ReaderView.PageCount = 27 // the page content is irrelevant
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	leaf := func(page int) {
-		f.ReaderView.Page, f.ReaderView.Position.Place.Page = page, page
-		f.ReaderView.HasPreviousPage, f.ReaderView.HasNextPage = page > 1, page < 27
+		f.ReaderView.Page = page
+		f.ReaderView.Position.Place.Page = page
+		f.ReaderView.HasPreviousPage = page > 1
+		f.ReaderView.HasNextPage = page < 27
 		if !f.ReaderView.IsAwayFromPresentedPage {
 			f.ReaderView.Presenting.Position.Place.Page = page
 		}
@@ -50,7 +53,10 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 	}
 	changes := map[string]func(){
 		"a longer number": func() { leaf(10) },
-		"apart":           func() { f.ReaderView.IsFollowingPresenter, f.ReaderView.IsAwayFromPresentedPage = false, true },
+		"apart": func() {
+			f.ReaderView.IsFollowingPresenter = false
+			f.ReaderView.IsAwayFromPresentedPage = true
+		},
 		"presenter's page while apart": func() {
 			f.ReaderView.Presenting.Position.Place.Page = 3
 		},
@@ -60,7 +66,8 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 		"a language":    func() { i18n.SetLanguage(i18n.English); s.Redraw() },
 	}
 	for _, name := range []string{"a longer number", "apart", "presenter's page while apart", "another title", "the network", "a size", "a language"} {
-		top, bottom := r.cachedToolbars.top, r.cachedToolbars.bottom
+		top := r.cachedToolbars.top
+		bottom := r.cachedToolbars.bottom
 		changes[name]()
 		s.Update()
 		if r.cachedToolbars.top == top || r.cachedToolbars.bottom == bottom {
@@ -103,7 +110,8 @@ func TestPageTurnDoesNotRebuildTheScreen(t *testing.T) {
 		t.Fatal("the action bar is still shown on the next page")
 	}
 	counter.draws = 0
-	if turn(); counter.draws != 0 {
+	turn()
+	if counter.draws != 0 {
 		t.Errorf("a page turn drew the screen %d times", counter.draws)
 	}
 }

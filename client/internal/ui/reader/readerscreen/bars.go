@@ -28,10 +28,12 @@ func (r *Page) topBar() fyne.CanvasObject {
 		back = i18n.T("common.back")
 	}
 	if r.isIndependent() {
-		back, middle = i18n.T("common.back"), widget.NewBarTitle(r.Title(), r.Title())
+		back = i18n.T("common.back")
+		middle = widget.NewBarTitle(r.Title(), r.Title())
 	} else if v.Document.Title != "" {
 		title := widget.NewBarTitle(display.ReaderTitle(v), "").WithIcon(icons.ChevronDown)
-		middle, title.OnPress = title, func() { widget.ShowMenu(r.Shell.Window.Canvas(), r.documentsMenu(v.Position.Item)...) }
+		middle = title
+		title.OnPress = func() { widget.ShowMenu(r.Shell.Window.Canvas(), r.documentsMenu(v.Position.Item)...) }
 	}
 	var items []widget.BarItem
 	if name := r.lastModel.SpeakerName; name != "" {
@@ -58,7 +60,8 @@ func (r *Page) offersFloor() bool {
 // loadFloorControls returns the model of the controls for the sitting that the user attends, whatever they are reading.
 func (r *Page) loadFloorControls() any {
 	if id := cmp.Or(r.readerView.OtherSitting, r.meetingID); id != r.floorMeetingID {
-		r.floorMeetingID, r.speakerControls = id, r.NewFloorControls(id)
+		r.floorMeetingID = id
+		r.speakerControls = r.NewFloorControls(id)
 	}
 	return r.speakerControls.Model()
 }
@@ -71,7 +74,8 @@ func (r *Page) speakItem() widget.BarItem {
 		if r.speakerControls.IsSpeaking() {
 			reason = "floor.yours"
 		}
-		a.Label, a.Run = i18n.T("floor.ask_short"), func() { r.Shell.ShowToast(i18n.T(reason)) }
+		a.Label = i18n.T("floor.ask_short")
+		a.Run = func() { r.Shell.ShowToast(i18n.T(reason)) }
 	}
 	if r.isNarrowReader() {
 		return widget.NewBarItem(widget.NewIconButton(a.Icon, a.Label, a.Run).WithLabelBeside())
@@ -106,7 +110,8 @@ func (r *Page) pageActions() (items []widget.MenuItem) {
 // pageIndicator returns the most important thing to say about the page, or nil. It is a button unless the window would
 // then have more than 15 controls.
 func (r *Page) pageIndicator() fyne.CanvasObject {
-	items, isFull := r.pageActions(), r.toolbarLayout().hasSearch
+	items := r.pageActions()
+	isFull := r.toolbarLayout().hasSearch
 	if r.lastModel.ShowsSignature {
 		items = append(items, widget.MenuItem{Icon: pane.SignatureIcon(r.doc.Signatures()), Label: i18n.T("signed.title"), Run: func() { r.togglePanel(signaturesPanel) }})
 	}
@@ -265,7 +270,8 @@ func (r *Page) buildBackToPresenterButton() fyne.CanvasObject {
 	}
 	var back *widget.Button
 	for _, label := range labels {
-		if back = r.newBackToPresenterButton(label); back.NaturalWidth() <= width {
+		back = r.newBackToPresenterButton(label)
+		if back.NaturalWidth() <= width {
 			break
 		}
 	}
@@ -368,7 +374,9 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 
 // presenterButtons returns the presenter actions available to the user.
 func (r *Page) presenterButtons() (out []fyne.CanvasObject) {
-	v, a, id := r.readerView, r.Area, r.meetingID
+	v := r.readerView
+	a := r.Area
+	id := r.meetingID
 	if v.CanTurnPageForAll {
 		out = append(out, r.shareViewportButton())
 	}

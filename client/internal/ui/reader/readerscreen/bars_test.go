@@ -24,14 +24,17 @@ func TestToolbarIsNotClipped(t *testing.T) {
 	for _, language := range []i18n.Language{i18n.Vietnamese, i18n.English} {
 		for _, scale := range []float32{1, 1.25, 1.5, 2} {
 			o := screentest.EnglishOptions(theme.Light)
-			o.Preferences.Language, o.Preferences.Scale = language, scale
+			o.Preferences.Language = language
+			o.Preferences.Scale = scale
 			f := screentest.SignedInFake()
 			f.ReaderView.DocumentHash = "" // the page content is irrelevant
 			s := screentest.New(t, f, o, screentest.TabletSize)
 			r := newPage(screensUnderTest(s), "m")
 			s.Push(r)
 			for _, at := range [][2]int{{1, 9}, {11, 77}, {100, 1000}} {
-				f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.PageCount = at[0], at[0], at[1]
+				f.ReaderView.Page = at[0]
+				f.ReaderView.Position.Place.Page = at[0]
+				f.ReaderView.PageCount = at[1]
 				for width := float32(320); width <= 1400; width += step {
 					s.Window.Resize(fyne.NewSize(width, 900))
 					s.Update()
@@ -52,7 +55,8 @@ func TestNewVersionOpensWhileAnotherPageIsPresented(t *testing.T) {
 	for _, size := range uitest.ReferenceSizes {
 		f := screentest.SignedInFake()
 		f.ReaderView = screentest.ViewReadingIndependently()
-		f.ReaderView.Phase, f.ReaderView.HasNewerVersion = meeting.Open, true
+		f.ReaderView.Phase = meeting.Open
+		f.ReaderView.HasNewerVersion = true
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), size)
 		s.OpenReader("m")
 		if !s.TapIcon(i18n.T("reader.open_new")) || !s.HasRecordedCommand("newest") {
@@ -64,7 +68,8 @@ func TestNewVersionOpensWhileAnotherPageIsPresented(t *testing.T) {
 func TestAtMost15ControlsAndAlwaysTheFloor(t *testing.T) {
 	for _, view := range []reader.View{screentest.ViewFollowingPresenter(), screentest.ViewReadingIndependently(), presenterView()} {
 		f := withOldVersionNotes(fakeWithAnnotations(t))
-		view.Phase, view.HasNewerVersion = meeting.Open, true
+		view.Phase = meeting.Open
+		view.HasNewerVersion = true
 		f.ReaderView = view
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 		s.OpenReader("m")

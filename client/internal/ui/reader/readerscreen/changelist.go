@@ -68,11 +68,15 @@ func (p *changePanel) StartFrom(at agenda.Position) { p.leftPosition = at }
 
 // Load updates the comparison for what the reader shows.
 func (p *changePanel) Load(v reader.View, isOpen bool) changePanelState {
-	at, layer := v.Position, agenda.LayerAt(v.Position)
+	at := v.Position
+	layer := agenda.LayerAt(v.Position)
 	if layer != agenda.LayerAt(p.position) || at.Place.Version != p.position.Place.Version {
-		p.state.IsOn, p.chosenVersion, p.extraRows = false, 0, 0
+		p.state.IsOn = false
+		p.chosenVersion = 0
+		p.extraRows = 0
 	}
-	p.position, p.state = at, changePanelState{IsOn: p.state.IsOn || isOpen}
+	p.position = at
+	p.state = changePanelState{IsOn: p.state.IsOn || isOpen}
 	s := &p.state
 	if !s.IsOn {
 		return *s
@@ -82,7 +86,10 @@ func (p *changePanel) Load(v reader.View, isOpen bool) changePanelState {
 	if n < 1 {
 		return *s
 	}
-	s.Earlier, s.Old, s.New, s.LastAllowedPage = all[:n], all[n-1], all[n], v.LastAllowedPage
+	s.Earlier = all[:n]
+	s.Old = all[n-1]
+	s.New = all[n]
+	s.LastAllowedPage = v.LastAllowedPage
 	s.ReadVersion = p.Service.VersionReadBefore(p.MeetingID, layer, s.New.Number)
 	if left := p.leftPosition; agenda.LayerAt(left) == layer && left.Place.Version < s.New.Number {
 		s.ReadVersion = max(s.ReadVersion, left.Place.Version)
@@ -93,7 +100,8 @@ func (p *changePanel) Load(v reader.View, isOpen bool) changePanelState {
 		}
 	}
 	result, err := p.Service.Changes(p.MeetingID, at.Item, s.Old.Hash, s.New.Hash)
-	s.Result, s.FailureCode = result, device.ErrorCode(err)
+	s.Result = result
+	s.FailureCode = device.ErrorCode(err)
 	return *s
 }
 
@@ -199,7 +207,8 @@ func (p *changePanel) chooseVersion() {
 
 // messages says why the list is empty, incomplete or uncertain.
 func (p *changePanel) messages() (out []string) {
-	s, r := p.state, p.state.Result
+	s := p.state
+	r := p.state.Result
 	switch {
 	case s.FailureCode == protocol.CodeConfidential:
 		return []string{i18n.T("changes.confidential")}
@@ -238,12 +247,14 @@ func pageRanges(pages []int) string {
 
 // rows lists the changes of wording first, and then those of punctuation and capitals.
 func (p *changePanel) rows() (out []fyne.CanvasObject) {
-	all, listed := p.readableChanges(), 0
+	all := p.readableChanges()
+	listed := 0
 	for _, isMinor := range []bool{false, true} {
 		var rows []fyne.CanvasObject
 		for _, c := range all {
 			if c.Minor == isMinor && listed < rowsPerStep+p.extraRows {
-				rows, listed = append(rows, widget.Divider(), newRow(*c, c == p.current, func() { p.show(c) })), listed+1
+				rows = append(rows, widget.Divider(), newRow(*c, c == p.current, func() { p.show(c) }))
+				listed = listed + 1
 			}
 		}
 		if len(rows) == 0 {
@@ -264,11 +275,13 @@ func (p *changePanel) rows() (out []fyne.CanvasObject) {
 }
 
 func (p *changePanel) show(c *protocol.Change) {
-	at, area := p.position, ink.Box{}
+	at := p.position
+	area := ink.Box{}
 	if len(c.Boxes) > 0 {
 		b := c.Boxes[0]
 		area = ink.Box{MinX: b[0], MinY: b[1], MaxX: b[2], MaxY: max(b[3], c.Boxes[len(c.Boxes)-1][3])}
 	}
-	p.current, at.Place.Page = c, c.Page
+	p.current = c
+	at.Place.Page = c.Page
 	p.ShowArea(at, area)
 }

@@ -18,8 +18,11 @@ import (
 
 // replacedDraft shows version 3 to a member who has read version 1.
 func replacedDraft() *screentest.Fake {
-	f, boxes := screentest.SignedInFake(), [][4]float64{{200, 120, 260, 136}}
-	f.VersionRows, f.ReadVersion, f.ReaderView.Position.Place.Version = screentest.SampleVersions(), 1, 3
+	f := screentest.SignedInFake()
+	boxes := [][4]float64{{200, 120, 260, 136}}
+	f.VersionRows = screentest.SampleVersions()
+	f.ReadVersion = 1
+	f.ReaderView.Position.Place.Version = 3
 	f.ChangesByOldHash = map[string]*protocol.Changes{
 		"v1": {Changes: []protocol.Change{
 			{Article: "Điều 1", Before: "a) Chi đầu tư phát triển:", Old: "12.280", New: "12.480", After: "tỷ đồng;", Page: 6, Boxes: boxes},
@@ -46,7 +49,8 @@ func openList(t *testing.T, o shell.Options, size fyne.Size) *screentest.Harness
 
 func expectTexts(t *testing.T, s *screentest.Harness, rows int, texts ...string) {
 	t.Helper()
-	if s.Update(); len(screentest.FindAll[*row](s)) != rows {
+	s.Update()
+	if len(screentest.FindAll[*row](s)) != rows {
 		t.Fatalf("%d rows, want %d", len(screentest.FindAll[*row](s)), rows)
 	}
 	for _, text := range texts {
@@ -65,7 +69,9 @@ func TestTapShowsTheChange(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := screentest.New(t, replacedDraft(), screentest.VietnameseOptions(1), size)
 			d := s.Fake.ReaderView.Document
-			d.Version, d.LastReadVersion, d.LastReadPage = 3, 1, 6
+			d.Version = 3
+			d.LastReadVersion = 1
+			d.LastReadPage = 6
 			screentest.ScreensOf[documentOpener](s).OpenDocument("m", d)
 			s.AssertScreenshot(name)
 			expectTexts(t, s, 3, "3 chỗ thay đổi")
@@ -93,7 +99,8 @@ func TestAnotherVersionCanBeChosen(t *testing.T) {
 	if s.ShowsText(i18n.T("changes.none")) {
 		t.Error("versions with unread pages are called equal")
 	}
-	if s.Tap(i18n.T("changes.side_by_side")); s.TopViewTypeName() != "*comparescreen.comparePage" {
+	s.Tap(i18n.T("changes.side_by_side"))
+	if s.TopViewTypeName() != "*comparescreen.comparePage" {
 		t.Errorf("opened %s", s.TopViewTypeName())
 	}
 }
@@ -101,27 +108,33 @@ func TestAnotherVersionCanBeChosen(t *testing.T) {
 func TestListObeysRestrictions(t *testing.T) { // [H22b]
 	s := openList(t, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Fake.ReaderView.LastAllowedPage = 6
-	if expectTexts(t, s, 1, i18n.T("changes.held", 6)); s.ShowsText(i18n.T("changes.side_by_side")) {
+	expectTexts(t, s, 1, i18n.T("changes.held", 6))
+	if s.ShowsText(i18n.T("changes.side_by_side")) {
 		t.Error("later pages can be opened side by side")
 	}
-	s.Fake.ChangesByOldHash, s.Fake.ChangesError = nil, device.NewError(protocol.CodeConfidential)
+	s.Fake.ChangesByOldHash = nil
+	s.Fake.ChangesError = device.NewError(protocol.CodeConfidential)
 	expectTexts(t, s, 0, i18n.T("changes.confidential"))
 }
 
 func TestBannerComparesWithTheShownVersion(t *testing.T) {
 	f := replacedDraft()
-	f.ReadVersion, f.ReaderView.Position.Place.Version, f.ReaderView.HasNewerVersion = 0, 1, true
+	f.ReadVersion = 0
+	f.ReaderView.Position.Place.Version = 1
+	f.ReaderView.HasNewerVersion = true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenReader("m")
 	s.RunQueuedWork()
 	s.Tap(i18n.T("reader.open_new"))
-	f.ReaderView.Position.Place.Version, f.ReaderView.HasNewerVersion = 3, false
+	f.ReaderView.Position.Place.Version = 3
+	f.ReaderView.HasNewerVersion = false
 	expectTexts(t, s, 3)
 }
 
 func TestMarksStayUntilAnotherDocumentIsShown(t *testing.T) {
 	f := replacedDraft()
-	p, v := &changePanel{Service: f}, f.ReaderView
+	p := &changePanel{Service: f}
+	v := f.ReaderView
 	var counts []int
 	load := func(isOpen bool) {
 		p.Load(v, isOpen)
@@ -132,7 +145,8 @@ func TestMarksStayUntilAnotherDocumentIsShown(t *testing.T) {
 	v.Position.Place.Page = 8
 	load(false)
 	v.Position.Place.Document = "d2"
-	if load(false); !slices.Equal(counts, []int{0, 1, 1, 0}) {
+	load(false)
+	if !slices.Equal(counts, []int{0, 1, 1, 0}) {
 		t.Errorf("marks: %v", counts)
 	}
 }

@@ -49,7 +49,8 @@ type row struct {
 func newRow(c protocol.Change, isSelected bool, onTapped func()) *row {
 	labels := []string{c.Article, i18n.T("changes.page", c.Page)}
 	if c.Moved {
-		labels, c.Old = append(labels, i18n.T("changes.moved")), ""
+		labels = append(labels, i18n.T("changes.moved"))
+		c.Old = ""
 	}
 	if c.Recognized {
 		labels = append(labels, i18n.T("search.machine_read"))
@@ -79,8 +80,11 @@ func (r *row) HeightFor(width float32) float32 {
 	if r.height > 0 && r.width == width {
 		return r.height
 	}
-	pad, style, c := theme.Scaled(rowPadding), widget.StyleBody, r.change
-	available, space := max(width-2*pad, 1), style.Measure(" ").Width
+	pad := theme.Scaled(rowPadding)
+	style := widget.StyleBody
+	c := r.change
+	available := max(width-2*pad, 1)
+	space := style.Measure(" ").Width
 	x, y := pad, pad+r.place.HeightFor(available)
 	r.runs = nil
 	for _, part := range []run{{text: c.Before}, {text: c.Old, mark: removed}, {text: c.New, mark: added}, {text: c.After}} {
@@ -91,7 +95,8 @@ func (r *row) HeightFor(width float32) float32 {
 					x, y = pad, y+lineHeight()
 				}
 				if last := len(r.runs) - 1; x > pad && r.runs[last].mark == part.mark {
-					r.runs[last].text, r.runs[last].w = r.runs[last].text+" "+word, x+w-r.runs[last].x
+					r.runs[last].text = r.runs[last].text + " " + word
+					r.runs[last].w = x + w - r.runs[last].x
 				} else {
 					r.runs = append(r.runs, run{word, part.mark, x, y, w})
 				}
@@ -105,7 +110,9 @@ func (r *row) HeightFor(width float32) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (r *row) CreateRenderer() fyne.WidgetRenderer {
-	background, ring, drawnWidth := render.NewRect(), render.NewRect(), float32(0)
+	background := render.NewRect()
+	ring := render.NewRect()
+	drawnWidth := float32(0)
 	d := &render.Renderer{Size: r.Size, Children: []fyne.CanvasObject{background, ring, r.place}}
 	d.OnLayout = func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
@@ -113,7 +120,8 @@ func (r *row) CreateRenderer() fyne.WidgetRenderer {
 		if pad := theme.Scaled(rowPadding); size.Width != drawnWidth {
 			render.Place(r.place, pad, pad, size.Width-2*pad, r.place.HeightFor(size.Width-2*pad))
 			r.HeightFor(size.Width)
-			d.Children, drawnWidth = append(d.Children[:3:3], r.drawRuns()...), size.Width
+			d.Children = append(d.Children[:3:3], r.drawRuns()...)
+			drawnWidth = size.Width
 		}
 	}
 	d.OnRefresh = func() {

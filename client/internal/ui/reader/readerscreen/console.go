@@ -54,7 +54,8 @@ func (r *Page) closeConsole() {
 // loadView loads the reader's view, and adds, updates or removes the console.
 func (r *Page) loadView() {
 	previousItem := r.readerView.CurrentItem
-	if r.readerView = r.cursor.View(); !r.isIndependent() && r.readerView.Waiting.Meeting == r.meetingID {
+	r.readerView = r.cursor.View()
+	if !r.isIndependent() && r.readerView.Waiting.Meeting == r.meetingID {
 		r.addConsole()
 	}
 	if r.console == nil || !r.console.Refresh() {
@@ -62,7 +63,8 @@ func (r *Page) loadView() {
 		return
 	}
 	c := &r.meetingChanges
-	if c.hasNewItem = c.hasNewItem || c.initialized && previousItem != r.readerView.CurrentItem; c.hasNewItem && !r.annotator.isHolding {
+	c.hasNewItem = c.hasNewItem || c.initialized && previousItem != r.readerView.CurrentItem
+	if c.hasNewItem && !r.annotator.isHolding {
 		c.hasNewItem = false
 		r.Reader.BackToPresenter(r.meetingID)
 		r.readerView = r.Reader.View(r.meetingID)

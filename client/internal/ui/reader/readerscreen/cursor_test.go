@@ -31,7 +31,8 @@ func TestSubmittedFileCanBeRead(t *testing.T) {
 		t.Error("the viewer turned past the last page")
 	}
 	s.Pop()
-	f.Doc, f.DocumentLoadErr = nil, device.NewError("not_found")
+	f.Doc = nil
+	f.DocumentLoadErr = device.NewError("not_found")
 	s.TapIcon(i18n.T("submission.read"))
 	if !s.ShowsText(i18n.Refusal("not_found")) {
 		t.Error("the load error is not shown")
@@ -61,7 +62,8 @@ func TestFileIsSearchedAndAnnotatedWithoutMovingTheMeetingPosition(t *testing.T)
 		r.documentFinder.QueryField.SetText("budget")
 		for r.documentFinder.Search(); r.documentFinder.View.IsSearching && s.RunOneQueuedFunc(10*time.Second); {
 		}
-		if r.documentFinder.GoToAdjacentHit(-1); r.pageView.Page() != 3 || s.HasRecordedCommand("page 3") {
+		r.documentFinder.GoToAdjacentHit(-1)
+		if r.pageView.Page() != 3 || s.HasRecordedCommand("page 3") {
 			t.Errorf("the last hit is on page %d; commands %q", r.pageView.Page(), f.RecordedCommands)
 		}
 		penWrites := r.annotator.view.StartsStroke(pointer.Event{Kind: pointer.KindPen, Phase: pointer.Down})

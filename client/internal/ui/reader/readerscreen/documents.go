@@ -31,7 +31,8 @@ func (r *Page) saveViewport() {
 			all = append(all, d)
 		}
 	}
-	r.recentByMeeting[r.meetingID], r.shownLayer = all, meeting.LayerID{}
+	r.recentByMeeting[r.meetingID] = all
+	r.shownLayer = meeting.LayerID{}
 }
 
 func (r *Page) savedViewport(layer meeting.LayerID) (pageview.ViewportState, bool) {
@@ -55,7 +56,8 @@ func (r *Page) documentsMenu(item meeting.ItemID) (items []widget.MenuItem) {
 				entry.Label = display.JoinWithDots(display.ItemLabel(i.Number), d.Title)
 			}
 			if d.ID == r.readerView.Document.ID {
-				entry.Icon, entry.Run = icons.Check, func() {}
+				entry.Icon = icons.Check
+				entry.Run = func() {}
 			} else if d.PresentedPage > 0 {
 				entry.Icon = icons.Presentation
 			}
@@ -67,7 +69,8 @@ func (r *Page) documentsMenu(item meeting.ItemID) (items []widget.MenuItem) {
 
 // nextDocument returns the item's document to which the last page leads. Its ID is "" on other pages, and if there is none.
 func (r *Page) nextDocument() agenda.DocumentRow {
-	v, isAfter := r.readerView, false
+	v := r.readerView
+	isAfter := false
 	if _, last := r.pageView.FacingPages(); v.HasNextPage && (r.pageView.Page() != v.Page || last < v.PageCount) {
 		return agenda.DocumentRow{}
 	}
@@ -82,7 +85,8 @@ func (r *Page) nextDocument() agenda.DocumentRow {
 
 // openNextDocument opens the first page of nextDocument, for everybody if the user presents.
 func (r *Page) openNextDocument() {
-	d, presents := r.nextDocument(), r.readerView.CanTurnPageForAll
+	d := r.nextDocument()
+	presents := r.readerView.CanTurnPageForAll
 	err := r.Reader.OpenDocument(r.meetingID, d.Item, d.ID, 0, 1)
 	if err == nil && presents {
 		err = r.Reader.PresentCurrentPage(r.meetingID)

@@ -18,8 +18,14 @@ import (
 // presenter.
 func secondDocumentView() reader.View {
 	v := screentest.ViewFollowingPresenter()
-	v.Position.Place, v.Document, v.DocumentHash, v.Page, v.PageCount = meeting.PageRef{Document: "d2", Version: 1, Page: 3}, v.ItemRow.Documents[1], "h2", 3, 12
-	v.IsFollowingPresenter, v.IsAwayFromPresentedPage, v.IsInPresentedDocument = false, true, false
+	v.Position.Place = meeting.PageRef{Document: "d2", Version: 1, Page: 3}
+	v.Document = v.ItemRow.Documents[1]
+	v.DocumentHash = "h2"
+	v.Page = 3
+	v.PageCount = 12
+	v.IsFollowingPresenter = false
+	v.IsAwayFromPresentedPage = true
+	v.IsInPresentedDocument = false
 	return v
 }
 
@@ -41,15 +47,18 @@ func TestRecentDocumentKeepsItsZoomAndItsMenuEntry(t *testing.T) {
 		t.Fatalf("recent documents: %+v", menu)
 	}
 	s.Fake.ReaderView = secondDocumentView()
-	if menu[0].Run(); s.TopView() != r || r.pageView.Zoom() != zoom {
+	menu[0].Run()
+	if s.TopView() != r || r.pageView.Zoom() != zoom {
 		t.Errorf("restored zoom = %v, want %v", r.pageView.Zoom(), zoom)
 	}
 	s.Fake.MeetingView.Items[1].Documents[0].IsErased = true
-	if menu = r.documentsMenu("another item"); len(menu) != 1 {
+	menu = r.documentsMenu("another item")
+	if len(menu) != 1 {
 		t.Errorf("after the erasure of one of two: %+v", menu)
 	}
 	s.Fake.CurrentSignInStage = device.StageSignIn
-	if s.Update(); screensUnderTest(s).recentByMeeting != nil {
+	s.Update()
+	if screensUnderTest(s).recentByMeeting != nil {
 		t.Error("the list survives a sign-out")
 	}
 }
@@ -60,7 +69,8 @@ func TestLastPageLeadsToTheNextDocument(t *testing.T) {
 		v.HasNextPage = false
 		s.Fake.ReaderView = v
 		s.OpenReader("m")
-		if s.TopView().(*Page).turnPages(1); s.HasRecordedCommand("document i2 d2 0 1") == v.CanTurnPageForAll {
+		s.TopView().(*Page).turnPages(1)
+		if s.HasRecordedCommand("document i2 d2 0 1") == v.CanTurnPageForAll {
 			t.Errorf("presenting %t: commands %q", v.CanTurnPageForAll, s.Fake.RecordedCommands)
 		}
 	}
@@ -83,8 +93,10 @@ func TestWithdrawnDocumentDisappearsBelowAPanel(t *testing.T) {
 	if !isDrawn() {
 		t.Fatal("the panel hides the document")
 	}
-	s.Fake.ReaderView.DocumentHash, s.Fake.ReaderView.Document.WithheldCode = "", "recalled"
-	if s.Update(); isDrawn() {
+	s.Fake.ReaderView.DocumentHash = ""
+	s.Fake.ReaderView.Document.WithheldCode = "recalled"
+	s.Update()
+	if isDrawn() {
 		t.Error("the recalled document is still drawn")
 	}
 }

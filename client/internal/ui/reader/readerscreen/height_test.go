@@ -23,7 +23,8 @@ func TestPageGetsMostOfTheHeight(t *testing.T) {
 		"presenting": func(s *screentest.Harness) { s.Fake.ReaderView = presenterView() },
 		"alone and offline": func(s *screentest.Harness) {
 			s.Fake.ReaderView = screentest.ViewReadingIndependently()
-			s.Fake.ReaderView.Document.Title, s.Fake.ReaderView.Status.ConnState = screentest.LongTitle, session.ConnOffline
+			s.Fake.ReaderView.Document.Title = screentest.LongTitle
+			s.Fake.ReaderView.Status.ConnState = session.ConnOffline
 		},
 	}
 	wantBySize := map[fyne.Size]float32{

@@ -55,7 +55,9 @@ func (r *Page) initAdjacentPages() {
 func (r *Page) showAdjacentInk() {
 	for _, l := range r.pageView.AdjacentPageViews() {
 		m := r.annotator.inkState
-		m.Target.Page, m.LiveStrokes, m.Laser = l.Page(), nil, nil
+		m.Target.Page = l.Page()
+		m.LiveStrokes = nil
+		m.Laser = nil
 		r.adjacentInk[l].Show(m)
 	}
 }
@@ -71,7 +73,8 @@ func (r *Page) layoutSelector() fyne.CanvasObject {
 	all := []pageview.PageLayout{pageview.OnePage, pageview.Continuous}
 	names := []string{i18n.T("reader.layout_one"), i18n.T("reader.layout_rolling")}
 	if r.fitsTwoPages() {
-		all, names = append(all, pageview.TwoPages), append(names, i18n.T("reader.layout_two"))
+		all = append(all, pageview.TwoPages)
+		names = append(names, i18n.T("reader.layout_two"))
 	}
 	at := 0
 	for i, l := range all {
@@ -91,7 +94,8 @@ func (r *Page) layoutSelector() fyne.CanvasObject {
 	})
 	parts := []fyne.CanvasObject{pane.WithLabelAbove("reader.layout", choice)}
 	if r.Shell.Preferences().Layout == pageview.TwoPages && r.fitsTwoPages() {
-		key, icon := "reader.cover_alone", icons.BookOpen
+		key := "reader.cover_alone"
+		icon := icons.BookOpen
 		if r.Shell.Preferences().Cover {
 			key = "reader.cover_paired"
 		}
@@ -165,7 +169,8 @@ func (r *Page) onUserScrolledOrZoomed() {
 		return
 	}
 	was := r.showsJumpToPresenterButton
-	r.scrolledByUser, r.showsJumpToPresenterButton = true, !r.isPresenterViewportVisible()
+	r.scrolledByUser = true
+	r.showsJumpToPresenterButton = !r.isPresenterViewportVisible()
 	if was != r.showsJumpToPresenterButton {
 		r.Shell.Refresh()
 	}
@@ -173,7 +178,8 @@ func (r *Page) onUserScrolledOrZoomed() {
 
 // jumpToPresenterViewport scrolls to the presenter's viewport at the current zoom and resumes following it.
 func (r *Page) jumpToPresenterViewport() {
-	r.scrolledByUser, r.showsJumpToPresenterButton = false, false
+	r.scrolledByUser = false
+	r.showsJumpToPresenterButton = false
 	r.viewport = session.Viewport{}
 	if p := r.readerView.Viewport; p != nil && r.doc != nil {
 		_, h := r.doc.PageSize(r.readerView.Page)

@@ -31,9 +31,12 @@ func TestExtremeDataIsNotClippedInPanels(t *testing.T) {
 
 func TestReaderFitsSmallPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	following, alone, presenter := screentest.ViewFollowingPresenter(), screentest.ViewReadingIndependently(), presenterView()
+	following := screentest.ViewFollowingPresenter()
+	alone := screentest.ViewReadingIndependently()
+	presenter := presenterView()
 	asked := following
-	asked.Waiting, asked.CanWithdrawPresenterRequest = screentest.SampleWaiting(), true
+	asked.Waiting = screentest.SampleWaiting()
+	asked.CanWithdrawPresenterRequest = true
 	for name, c := range map[string]struct {
 		view  reader.View
 		panel sidePanelKind
@@ -52,7 +55,11 @@ func TestReaderFitsSmallPhone(t *testing.T) {
 
 func presenterView() reader.View {
 	v := screentest.ViewFollowingPresenter()
-	v.Presenting.UserIsPresenter, v.CanTurnPageForAll, v.CanRequestPresenterRole, v.CanReturnAllToPresenter = true, true, false, true
-	v.HasFollowerCounts, v.Followers = true, session.FollowerCounts{Following: 15, NotFollowing: 2}
+	v.Presenting.UserIsPresenter = true
+	v.CanTurnPageForAll = true
+	v.CanRequestPresenterRole = false
+	v.CanReturnAllToPresenter = true
+	v.HasFollowerCounts = true
+	v.Followers = session.FollowerCounts{Following: 15, NotFollowing: 2}
 	return v
 }

@@ -42,8 +42,10 @@ type notifier struct {
 
 // Observe compares now with the state of the previous call. If several things changed, the last toast replaces the others.
 func (n *notifier) Observe(now noticeState) {
-	before, hasPrevious := n.previous, n.hasPrevious
-	n.previous, n.hasPrevious = now, true
+	before := n.previous
+	hasPrevious := n.hasPrevious
+	n.previous = now
+	n.hasPrevious = true
 	if hasPrevious {
 		n.reportReturnToPresenter(before, now)
 		n.reportVersions(before, now)
@@ -68,7 +70,8 @@ func (n *notifier) reportReturnToPresenter(before, now noticeState) {
 // reportVersions shows a toast if the document was replaced, or if notes stayed on its old version. A narrow top bar has only
 // an icon for either.
 func (n *notifier) reportVersions(before, now noticeState) {
-	from, to := before.Position.Place, now.Position.Place
+	from := before.Position.Place
+	to := now.Position.Place
 	if from.Document != to.Document || from.Version != to.Version {
 		n.awaitsOldNotes = from.Document == to.Document && to.Version > from.Version
 		n.HideVersionToast()
@@ -99,7 +102,8 @@ func (n *notifier) offerCheckIn() {
 	if m := n.LoadMeeting(n.MeetingID); m.CheckIn.CanCheckIn && m.CheckIn.Presence == "" {
 		n.Shell.ShowToastWithAction(i18n.T("attendance.not_yet_me"), i18n.T("attendance.i_am_here"), func() {
 			err := n.Commands.Submit(n.MeetingID, meeting.RecordPresence{As: attendance.Present, Sitting: m.SittingCount})
-			if n.Shell.ShowCommandResult(err); err == nil {
+			n.Shell.ShowCommandResult(err)
+			if err == nil {
 				n.Shell.ShowSent(n.LoadMeeting(n.MeetingID).Status, "attendance.checked_in")
 			}
 		})

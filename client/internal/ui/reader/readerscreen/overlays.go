@@ -11,7 +11,8 @@ import (
 
 // withOverlays puts the current notices, and toolbar unless it is nil, over the lower end of the page area.
 func (r *Page) withOverlays(area, toolbar fyne.CanvasObject) fyne.CanvasObject {
-	message, notice := r.buildSittingMessage(), r.buildNotice()
+	message := r.buildSittingMessage()
+	notice := r.buildNotice()
 	if message != nil && r.isTinyWindow {
 		notice = nil
 	}
@@ -21,17 +22,22 @@ func (r *Page) withOverlays(area, toolbar fyne.CanvasObject) fyne.CanvasObject {
 	l := overlayLayout{page: r.pageView}
 	if toolbar != nil {
 		floating := widget.NewFloating(toolbar)
-		area, l.overlays = pane.WithFloating(area, floating, toolbar, false), []fyne.CanvasObject{floating}
+		area = pane.WithFloating(area, floating, toolbar, false)
+		l.overlays = []fyne.CanvasObject{floating}
 	}
 	if b, ok := notice.(*widget.Button); ok && r.annotator.isWritingLow() {
-		area, notice = pane.WithFloating(area, widget.NewFloating(b), b, true), nil
+		area = pane.WithFloating(area, widget.NewFloating(b), b, true)
+		notice = nil
 	} else if ok && toolbar == nil {
 		floating := widget.NewFloating(b)
-		area, l.overlays, notice = pane.WithFloating(area, floating, b, false), append(l.overlays, floating), nil
+		area = pane.WithFloating(area, floating, b, false)
+		l.overlays = append(l.overlays, floating)
+		notice = nil
 	}
 	for _, o := range []fyne.CanvasObject{notice, message} {
 		withNotice := widget.WithNotices(area, o)
-		area, l.overlays = withNotice, append(l.overlays, withNotice.Objects[1:]...)
+		area = withNotice
+		l.overlays = append(l.overlays, withNotice.Objects[1:]...)
 	}
 	return container.New(l, area)
 }

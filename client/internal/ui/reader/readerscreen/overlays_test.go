@@ -17,7 +17,8 @@ func TestNoticesLeaveThePageInPlace(t *testing.T) {
 	for name, change := range map[string]func(*screentest.Fake){
 		"offline": func(f *screentest.Fake) { f.ReaderView.Status.ConnState = session.ConnOffline },
 		"not following": func(f *screentest.Fake) {
-			f.ReaderView.IsFollowingPresenter, f.ReaderView.IsAwayFromPresentedPage = false, true
+			f.ReaderView.IsFollowingPresenter = false
+			f.ReaderView.IsAwayFromPresentedPage = true
 		},
 		"your turn": func(f *screentest.Fake) { f.FloorView.IsSpeaking = true },
 		"announcement": func(f *screentest.Fake) {
@@ -34,7 +35,8 @@ func TestNoticesLeaveThePageInPlace(t *testing.T) {
 				bounds := func() string { return fmt.Sprint(positionOf(r.pageView), r.pageView.Size(), r.pageView.Viewport()) }
 				before := bounds()
 				change(s.Fake)
-				if s.Update(); bounds() != before {
+				s.Update()
+				if bounds() != before {
 					t.Errorf("the page moves from %s to %s", before, bounds())
 				}
 				_, height := r.doc.PageSize(r.readerView.Page)

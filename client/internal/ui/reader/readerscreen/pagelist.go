@@ -195,7 +195,8 @@ func (l *pageList) buildOutlineRows() []fyne.CanvasObject {
 		data := widget.CardData{Title: e.Title, Compact: true, Selected: i == at}
 		var tap func()
 		if e.Page > 0 {
-			data.Badge, tap = widget.Badge{Text: strconv.Itoa(e.Page)}, func() { l.goToPage(e.Page) }
+			data.Badge = widget.Badge{Text: strconv.Itoa(e.Page)}
+			tap = func() { l.goToPage(e.Page) }
 		}
 		out = append(out, widget.Indent(float32(min(e.Level, 4)*14), widget.NewCard(data, tap)))
 	}

@@ -60,7 +60,8 @@ func (p *annotator) toolButtons(tools ...penTool) (all []fyne.CanvasObject) {
 		}
 		isSelected := p.isToolActive() && p.selectedTool() == t
 		b := widget.NewIconButton(t.icon, i18n.T(t.labelTranslationKey), func() {
-			if p.selectTool(t.tool); isSelected {
+			p.selectTool(t.tool)
+			if isSelected {
 				p.showStyleMenu()
 			}
 		})
@@ -85,13 +86,15 @@ func (p *annotator) toolbarTools(count int) []penTool {
 
 // showStyleMenu offers the colours and widths of the selected tool, and what a narrow toolbar lacks.
 func (p *annotator) showStyleMenu() {
-	r, top := p.reader, p.styleControls()
+	r := p.reader
+	top := p.styleControls()
 	if r.toolbarLayout().toolCount < mainToolCount || top == nil {
 		top = slices.Insert(top, 0, fyne.CanvasObject(widget.NewToolGrid(penToolWidth, p.toolButtons(penTools[:mainToolCount]...)...)))
 	}
 	finger := widget.MenuItem{Icon: icons.Hand, Label: i18n.T("ink.read"), Run: p.stopFingerWriting}
 	if r.usesPen {
-		finger.Label, finger.Run = i18n.T("ink.finger"), func() {
+		finger.Label = i18n.T("ink.finger")
+		finger.Run = func() {
 			r.usesPen = false
 			p.view.SetFingerWrites(true)
 			r.Shell.Redraw()
@@ -112,9 +115,14 @@ func (p *annotator) undoMenu() (items []widget.MenuItem) {
 
 // layerChip names the layer on which the user writes. A user who may write on both switches with it.
 func (p *annotator) layerChip() fyne.CanvasObject {
-	icon, label, kind, isShared := icons.Lock, i18n.T("reader.private_layer"), widget.ChipNeutral, p.inkState.Target.IsShared
+	icon := icons.Lock
+	label := i18n.T("reader.private_layer")
+	kind := widget.ChipNeutral
+	isShared := p.inkState.Target.IsShared
 	if isShared {
-		icon, label, kind = icons.Users, i18n.T("reader.shared_layer"), widget.ChipSharedAnnotation
+		icon = icons.Users
+		label = i18n.T("reader.shared_layer")
+		kind = widget.ChipSharedAnnotation
 	}
 	if !p.inkState.CanWriteSharedLayer {
 		return widget.NewChip(label, kind).WithIcon(icon)
@@ -179,7 +187,9 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 	copyInk := func(toShared bool) error {
 		return p.reader.Ink.CopyInk(p.reader.meetingID, toShared, p.view.PaperOf(annotations.StrokeDestination{IsShared: true}))
 	}
-	a, id, v := p.reader.Area, p.reader.meetingID, p.inkState
+	a := p.reader.Area
+	id := p.reader.meetingID
+	v := p.inkState
 	add := func(enabled bool, key string, icon icons.Name, do func() error) {
 		if enabled {
 			out = append(out, widget.NewButton(i18n.T(key), widget.ButtonTinted, func() {

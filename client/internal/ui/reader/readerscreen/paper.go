@@ -20,7 +20,9 @@ type paperCache struct {
 
 // neededPaper returns the paper of each annotated page. It reads only the strokes that have changed.
 func (p *annotator) neededPaper() map[int]ink.Paper {
-	c, doc, layer := &p.paper, p.reader.doc, p.inkState.Private
+	c := &p.paper
+	doc := p.reader.doc
+	layer := p.inkState.Private
 	if doc == nil || c.hash != doc.Hash() {
 		*c = paperCache{}
 	}
@@ -35,11 +37,13 @@ func (p *annotator) neededPaper() map[int]ink.Paper {
 		old := c.byPage[page]
 		strokes, removed, _ := layer.ChangesSince(c.layer, page)
 		if len(removed) > 0 {
-			strokes, old = layer.StrokesOnPage(page), ink.Paper{}
+			strokes = layer.StrokesOnPage(page)
+			old = ink.Paper{}
 		}
 		w, h := doc.PageSize(page)
 		paper := ink.PaperFor(float64(w), float64(h), strokes)
-		paper.HasMargin, paper.BlankPages = paper.HasMargin || old.HasMargin, max(paper.BlankPages, old.BlankPages)
+		paper.HasMargin = paper.HasMargin || old.HasMargin
+		paper.BlankPages = max(paper.BlankPages, old.BlankPages)
 		byPage[page] = paper
 	}
 	*c = paperCache{doc.Hash(), layer, byPage}
@@ -69,7 +73,8 @@ func (p *annotator) showsMargin() bool {
 
 // setMargin shows or folds the margin. Showing it ends a rotation, because a rotated page has no writing space.
 func (p *annotator) setMargin(isShown bool) {
-	r, settings := p.reader, p.inkState.Pen
+	r := p.reader
+	settings := p.inkState.Pen
 	for turns := 0; isShown && p.isRotated() && turns < 3; turns++ {
 		r.Reader.RotateDocument(r.documentHash)
 	}
@@ -111,10 +116,14 @@ func (p *annotator) paperMenu() []widget.MenuItem {
 		items[0].Label = i18n.T("ink.margin_hide")
 	}
 	// The presenter may turn the page while the menu is open.
-	at, to, paper := p.reader.readerView.Position, p.privateTarget(), p.view.Paper()
-	if paper.HasMargin = false; paper.Height > 0 && paper.BlankPages < ink.MaxBlankPages && !p.isRotated() {
+	at := p.reader.readerView.Position
+	to := p.privateTarget()
+	paper := p.view.Paper()
+	paper.HasMargin = false
+	if paper.Height > 0 && paper.BlankPages < ink.MaxBlankPages && !p.isRotated() {
 		items = append(items, widget.MenuItem{Icon: icons.Plus, Label: i18n.T("ink.blank_add", to.Page), Run: func() {
-			s, box := ink.Stroke{ID: annotations.NewStrokeID(), Tool: ink.BlankPage}, paper.Sheet(paper.BlankPages+1)
+			s := ink.Stroke{ID: annotations.NewStrokeID(), Tool: ink.BlankPage}
+			box := paper.Sheet(paper.BlankPages + 1)
 			s.Ink, _ = box.Pack() // AddStroke refuses a stroke without points
 			p.showCommandResult(p.reader.Ink.AddStroke(p.reader.meetingID, to, s))
 			p.reader.ShowArea(at, box)
@@ -156,7 +165,8 @@ func (r *Page) ShowArea(at agenda.Position, box ink.Box) {
 	if at != r.readerView.Position {
 		err = r.cursor.Open(at)
 	}
-	r.reflow.Enabled, r.areaToShow = false, pageArea{at, box}
+	r.reflow.Enabled = false
+	r.areaToShow = pageArea{at, box}
 	r.Shell.Redraw()
 	r.annotator.pauseFollowing()
 	r.Shell.ShowCommandResult(err)
@@ -165,8 +175,10 @@ func (r *Page) ShowArea(at agenda.Position, box ink.Box) {
 // scrollToArea completes ShowArea.
 func (r *Page) scrollToArea() {
 	const maxHeight = 200 // points
-	a, pen := r.areaToShow, r.annotator
-	if r.areaToShow = (pageArea{}); a.position != r.readerView.Position {
+	a := r.areaToShow
+	pen := r.annotator
+	r.areaToShow = (pageArea{})
+	if a.position != r.readerView.Position {
 		return
 	}
 	if w, _ := r.doc.PageSize(r.readerView.Page); a.box.MaxX > float64(w)+1 && !pen.showsMargin() {

@@ -76,7 +76,8 @@ func TestMarginIsPrivateAndSaysWhenItHidesNotes(t *testing.T) {
 	if b := w.drag(650, 100, 750, 110).Bounds(); b.MaxX < 750 || w.Fake.InkView.SharedStrokeCount() != 1 {
 		t.Fatalf("the newest private stroke is at %v", b)
 	}
-	if w.drag(799, 200, 700, 200); w.Fake.InkView.SharedStrokeCount() != 1 {
+	w.drag(799, 200, 700, 200)
+	if w.Fake.InkView.SharedStrokeCount() != 1 {
 		t.Error("a stroke that began beyond the margin is shared")
 	}
 	w.choose(i18n.T("ink.margin_hide"))
@@ -103,7 +104,8 @@ func TestBlankPageIsAddedWrittenOnAndDeleted(t *testing.T) {
 }
 
 func TestLongNoteIsEditedMovedAndResizedWithinThePage(t *testing.T) {
-	w, text := newWriter(t), strings.Repeat("Đề nghị làm rõ số liệu thu. ", 32)+"Hết"
+	w := newWriter(t)
+	text := strings.Repeat("Đề nghị làm rõ số liệu thu. ", 32) + "Hết"
 	w.page.annotator.selectTool(annotations.ToolNote)
 	w.drag(700, 800, 700, 800)
 	b := w.typeNote(text).Bounds()
@@ -157,8 +159,10 @@ func TestFloorOfTheSittingIsOfferedInAnotherDocument(t *testing.T) {
 	var meetingID string
 	newControls := w.page.NewFloorControls
 	w.page.NewFloorControls = func(id string) display.RequestToSpeakControls { meetingID = id; return newControls(id) }
-	w.Fake.ReaderView.Phase, w.Fake.ReaderView.OtherSitting = meeting.Published, "sitting"
-	if w.Update(); meetingID != "sitting" || len(w.page.FloorItems()) != 1 {
+	w.Fake.ReaderView.Phase = meeting.Published
+	w.Fake.ReaderView.OtherSitting = "sitting"
+	w.Update()
+	if meetingID != "sitting" || len(w.page.FloorItems()) != 1 {
 		t.Errorf("%d buttons for the floor of %q", len(w.page.FloorItems()), meetingID)
 	}
 }
@@ -186,7 +190,8 @@ func TestCornerIndicatorsDoNotCoverEachOther(t *testing.T) {
 	for name, console := range map[string]Console{"reader": nil, "console": plainConsole{}} {
 		w := newWriter(t)
 		w.page.console = console
-		w.Fake.ReaderView.Bookmarked, w.Fake.ReaderView.Status.ConnState = true, session.ConnOffline
+		w.Fake.ReaderView.Bookmarked = true
+		w.Fake.ReaderView.Status.ConnState = session.ConnOffline
 		w.page.annotator.view.SetFingerWrites(true)
 		w.Fake.ReaderView.Presenting.PageTurnUnsent = true
 		w.Update()
@@ -195,7 +200,8 @@ func TestCornerIndicatorsDoNotCoverEachOther(t *testing.T) {
 		for _, o := range screentest.FindAll[fyne.Widget](w.Harness) {
 			switch o.(type) {
 			case *widget.Chip, *widget.IconButton:
-				at, size := fyne.CurrentApp().Driver().AbsolutePositionForObject(o), o.Size()
+				at := fyne.CurrentApp().Driver().AbsolutePositionForObject(o)
+				size := o.Size()
 				r := image.Rect(int(at.X), int(at.Y), int(at.X+size.Width), int(at.Y+size.Height))
 				if slices.ContainsFunc(shown, r.Overlaps) && !r.In(shown[len(shown)-1]) { // a button may contain a chip
 					t.Errorf("%s: %T at %v covers one of %v", name, o, r, shown)

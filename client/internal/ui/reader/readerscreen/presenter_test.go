@@ -24,7 +24,8 @@ func TestPendingPresenterRequestIsShown(t *testing.T) {
 	if !s.ShowsText(i18n.T("presenter.asked")) {
 		t.Error("the request is not confirmed")
 	}
-	f.ReaderView.CanRequestPresenterRole, f.ReaderView.CanWithdrawPresenterRequest = false, true
+	f.ReaderView.CanRequestPresenterRole = false
+	f.ReaderView.CanWithdrawPresenterRequest = true
 	s.Update()
 	if !s.ShowsText(i18n.T("presenter.ask_waits")) {
 		t.Error("the pending request is not shown")
@@ -46,7 +47,8 @@ func TestReturnToPresenterToastShowsPageNumber(t *testing.T) {
 		t.Error("a recall is not announced")
 	}
 	s.ShowToast("another message")
-	f.ReaderView.CanReturnAllToPresenter, f.ReaderView.ReturnToPresenterCount = true, 5
+	f.ReaderView.CanReturnAllToPresenter = true
+	f.ReaderView.ReturnToPresenterCount = 5
 	s.Update()
 	if s.ShowsText(reported) {
 		t.Error("the recall is announced to the user who made it")
@@ -58,7 +60,8 @@ func TestReaderShowsMeetingEnd(t *testing.T) {
 	f.ReaderView.Phase = meeting.Open
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenReader("m")
-	f.ReaderView.Phase, f.ReaderView.Presenting = meeting.Closed, agenda.PresentationView{}
+	f.ReaderView.Phase = meeting.Closed
+	f.ReaderView.Presenting = agenda.PresentationView{}
 	s.Update()
 	if !s.ShowsText(i18n.T("projector.closed")) {
 		t.Error("the end of the meeting is not shown over a page")

@@ -38,7 +38,8 @@ func (r *Page) controlsProjector() bool {
 func (r *Page) projectorViewport() (top, height float64) {
 	w, h := r.doc.PageSize(r.readerView.Page)
 	part := r.pageView.VisibleRect()
-	from, to := float64(min(max(part.Y/h, 0), 1)), float64(min(max((part.Y+part.H)/h, 0), 1))
+	from := float64(min(max(part.Y/h, 0), 1))
+	to := float64(min(max((part.Y+part.H)/h, 0), 1))
 	if w >= h || to-from <= projectedPageHeightFraction {
 		return from, to - from
 	}

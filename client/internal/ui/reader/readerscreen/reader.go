@@ -130,13 +130,18 @@ func newPageWith(a *Area, o display.ReaderOptions) *Page {
 	meetingID := o.File.Meeting
 	r := &Page{Area: a, meetingID: meetingID, pageView: pageview.NewPageView(), scroll: pane.NewScroll(), messageScroll: pane.NewScroll(),
 		speakerControls: a.NewFloorControls(meetingID)}
-	if r.options, r.cursor = o, o.Cursor; r.cursor == nil {
+	r.options = o
+	r.cursor = o.Cursor
+	if r.cursor == nil {
 		r.cursor = reader.NewCursor(o.File.View(o.FirstPage).Position, r.fileView)
 	}
-	r.pages, r.changes, r.floorMeetingID = newPageList(r), newChangeList(r), meetingID
+	r.pages = newPageList(r)
+	r.changes = newChangeList(r)
+	r.floorMeetingID = meetingID
 	r.annotator = newAnnotator(r)
 	r.documentFinder = r.newFinder()
-	r.reflow, r.textLayer = newReflowView(r), newTextLayer(r)
+	r.reflow = newReflowView(r)
+	r.textLayer = newTextLayer(r)
 	r.pageView.OnTappedAt = r.handleTapAt
 	r.pageView.SetColorMode(a.Shell.Preferences().Paper)
 	r.initAdjacentPages()
@@ -181,16 +186,20 @@ func (r *Page) Model() any {
 		r.cachedToolbars = toolbarCache{} // the language, scale or theme may have changed
 	}
 	r.loadView()
-	r.isShortWindow, r.isTinyWindow = r.Shell.Window.Canvas().Size().Height < theme.Scaled(shortWindowHeight), r.Shell.IsTinyWidth()
+	r.isShortWindow = r.Shell.Window.Canvas().Size().Height < theme.Scaled(shortWindowHeight)
+	r.isTinyWindow = r.Shell.IsTinyWidth()
 	r.loadDocument()
 	m := r.readerView
 	m.Status = agenda.Status{ConnState: m.Status.ConnState, PendingCommands: m.Status.PendingCommands}
-	m.ItemRow.UsedTime, m.ItemRow.ExceedsPlannedTime = 0, false
-	m.Viewport, m.Waiting = nil, agenda.WaitingForChair{}
+	m.ItemRow.UsedTime = 0
+	m.ItemRow.ExceedsPlannedTime = false
+	m.Viewport = nil
+	m.Waiting = agenda.WaitingForChair{}
 	m.ItemRow.Documents = nil
 	m.Document.Progress = session.DownloadProgress{}
 	r.followPresenterViewport()
-	announcements, floor := r.lastModel.Announcements, r.loadFloorControls()
+	announcements := r.lastModel.Announcements
+	floor := r.loadFloorControls()
 	r.lastModel = readerModel{View: m, NextDocumentTitle: r.nextDocument().Title, FailureCode: device.ErrorCode(r.load.Err),
 		Hash: r.documentHash, Panel: r.openSidePanel, FitMode: r.pageView.FitMode(), Bookmarks: r.bookmarks(),
 		ShowsJumpToPresenterButton: r.showsJumpToPresenterButton, WindowSize: r.Shell.Window.Canvas().Size(),
@@ -198,11 +207,13 @@ func (r *Page) Model() any {
 		Annotator: r.annotator.model(), Reflow: r.reflow.Load(), TextLayer: r.textLayer.snapshot(),
 		SpeakerControlsState: floor, SpeakerName: r.speakerControls.SpeakerName(),
 		ShowsSignature: r.showsSignatureLine(), IsConsole: r.IsConsole(), Changes: r.changes.Load(r.readerView, r.openSidePanel == changesPanel)}
-	if r.lastModel.Announcements = announcements; !r.annotator.isHolding { // a new one must not appear under the pen
+	r.lastModel.Announcements = announcements
+	if !r.annotator.isHolding { // a new one must not appear under the pen
 		r.lastModel.Announcements = r.Requests.Announcements(r.meetingID)
 	}
 	if r.doc != nil {
-		r.lastModel.Signatures, r.lastModel.Outline = r.doc.Signatures(), r.doc.Outline()
+		r.lastModel.Signatures = r.doc.Signatures()
+		r.lastModel.Outline = r.doc.Outline()
 	}
 	r.meetingChanges.observe(r)
 	return r.lastModel
@@ -210,14 +221,20 @@ func (r *Page) Model() any {
 
 // loadDocument loads the document of the page to show.
 func (r *Page) loadDocument() {
-	want, rules := r.readerView.DocumentHash, r.readerView.Document.Handling
+	want := r.readerView.DocumentHash
+	rules := r.readerView.Document.Handling
 	if want == "" || rules != r.documentRules || r.doc != nil && r.doc.IsWithheld() {
-		r.documentRules, r.doc, r.documentHash, r.load = rules, nil, "", display.LoadRetry{}
+		r.documentRules = rules
+		r.doc = nil
+		r.documentHash = ""
+		r.load = display.LoadRetry{}
 	}
 	if want == r.documentHash {
 		return
 	}
-	if r.doc, r.documentHash = r.load.Load(want, r.fetchDocument), ""; r.doc != nil {
+	r.doc = r.load.Load(want, r.fetchDocument)
+	r.documentHash = ""
+	if r.doc != nil {
 		r.documentHash = want
 	}
 }
@@ -314,7 +331,9 @@ func (r *Page) togglePanel(p sidePanelKind) {
 	if r.isTinyWindow {
 		r.Shell.HideToast() // a panel leaves no room for it
 	}
-	r.openSidePanel, r.scroll.Offset, r.textLayer.tappedComment = p, fyne.Position{}, nil
+	r.openSidePanel = p
+	r.scroll.Offset = fyne.Position{}
+	r.textLayer.tappedComment = nil
 	if p != pagesPanel {
 		r.pages.close()
 	}
@@ -386,7 +405,9 @@ func (r *Page) showPage() {
 		}
 	case r.pageView.Page() != r.readerView.Page:
 		r.pageView.SetPage(r.readerView.Page)
-		r.scrolledByUser, r.showsJumpToPresenterButton, r.presenterScrollFraction = false, false, 0
+		r.scrolledByUser = false
+		r.showsJumpToPresenterButton = false
+		r.presenterScrollFraction = 0
 	}
 	r.scrollToArea()
 	r.selectFirstHit()
@@ -429,7 +450,8 @@ func (r *Page) emptyState() fyne.CanvasObject {
 // cornerIndicators returns what no top bar shows, the state of the connection, which would move the buttons of a bar, and
 // the bookmark. Buttons come first, so that a lost connection does not move them.
 func (r *Page) cornerIndicators() (out []fyne.CanvasObject) {
-	hasRoom, isShared := !r.isTinyWindow && !r.reflow.Enabled, r.annotator.inkState.Target.IsShared
+	hasRoom := !r.isTinyWindow && !r.reflow.Enabled
+	isShared := r.annotator.inkState.Target.IsShared
 	inConsole := hasRoom && r.IsConsole() && r.isPageAlone()
 	if (inConsole || hasRoom && r.isEmbedded) && r.pageIndicator() != nil {
 		out = append(out, r.pageIndicator())

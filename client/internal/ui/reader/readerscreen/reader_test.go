@@ -23,7 +23,10 @@ import (
 func TestReaderCommands(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = screentest.ViewReadingIndependently()
-	f.ReaderView.CanTakePresenterRole, f.ReaderView.CanReturnAllToPresenter, f.ReaderView.CanPresentCurrentPage, f.ReaderView.HasNewerVersion = true, true, true, true
+	f.ReaderView.CanTakePresenterRole = true
+	f.ReaderView.CanReturnAllToPresenter = true
+	f.ReaderView.CanPresentCurrentPage = true
+	f.ReaderView.HasNewerVersion = true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
@@ -69,24 +72,29 @@ func TestTapKeepsBars(t *testing.T) {
 
 func TestDocumentThatFailedToLoadAppearsByItself(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.Doc, f.DocumentLoadErr = nil, device.NewError("network")
+	f.Doc = nil
+	f.DocumentLoadErr = device.NewError("network")
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenReader("m")
 	frozen := clock.Now
 	defer func() { clock.Now = frozen }()
-	clock.Now, f.DocumentLoadErr = func() time.Time { return frozen().Add(display.LoadRetryDelay) }, nil
-	if s.Update(); !s.ShowsText(i18n.Refusal("network")) {
+	clock.Now = func() time.Time { return frozen().Add(display.LoadRetryDelay) }
+	f.DocumentLoadErr = nil
+	s.Update()
+	if !s.ShowsText(i18n.Refusal("network")) {
 		t.Error("the error disappears while the next attempt runs")
 	}
 	f.Doc = &screentest.FakeDocument{PageCount: 27}
-	if s.Update(); s.ShowsText(i18n.Refusal("network")) {
+	s.Update()
+	if s.ShowsText(i18n.Refusal("network")) {
 		t.Error("the reader waits for a tap")
 	}
 }
 
 func TestUnavailableDocument(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.Doc, f.DocumentLoadErr = nil, device.NewError("network")
+	f.Doc = nil
+	f.DocumentLoadErr = device.NewError("network")
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenReader("m")
 	if !s.ShowsText(i18n.Refusal("network")) {
@@ -158,8 +166,11 @@ func TestJumpToPresenterIsOfferedAfterManualScroll(t *testing.T) {
 	if r.pageView.Zoom() != zoom || r.pageView.VisibleRect().Y < 400 || r.pageActions() != nil {
 		t.Errorf("at %v, zoom %v", r.pageView.VisibleRect(), r.pageView.Zoom())
 	}
-	r.scrolledByUser, r.showsJumpToPresenterButton = true, true
-	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page, s.Fake.ReaderView.Viewport = 7, 7, nil
+	r.scrolledByUser = true
+	r.showsJumpToPresenterButton = true
+	s.Fake.ReaderView.Page = 7
+	s.Fake.ReaderView.Position.Place.Page = 7
+	s.Fake.ReaderView.Viewport = nil
 	s.Update()
 	if r.scrolledByUser || r.showsJumpToPresenterButton {
 		t.Error("a page turn does not resume following")
@@ -168,7 +179,8 @@ func TestJumpToPresenterIsOfferedAfterManualScroll(t *testing.T) {
 
 func TestReaderBookmarksAndHistory(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.ReaderView.CanGoBack, f.ReaderView.CanGoForward = true, true
+	f.ReaderView.CanGoBack = true
+	f.ReaderView.CanGoForward = true
 	f.BookmarkRows = []reader.Bookmark{{Position: agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d7", Version: 2, Page: 9}}, ItemNumber: "1", Title: "Báo cáo"}}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
@@ -196,7 +208,8 @@ func TestReaderBookmarksAndHistory(t *testing.T) {
 	if !s.HasRecordedCommand("document i1 d7 2 9") {
 		t.Errorf("the bookmark does not open its page; commands: %v", f.RecordedCommands)
 	}
-	f.ReaderView.CanGoBack, f.ReaderView.CanGoForward = false, false
+	f.ReaderView.CanGoBack = false
+	f.ReaderView.CanGoForward = false
 	s.Update()
 	s.PressShortcut(fyne.KeyLeft, fyne.KeyModifierAlt)
 	if r.openSidePanel != noPanel {
@@ -227,20 +240,26 @@ func TestClosingPagesPanelReleasesThumbnails(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	if r.togglePanel(pagesPanel); r.pages.grid == nil {
+	r.togglePanel(pagesPanel)
+	if r.pages.grid == nil {
 		t.Fatal("the pages panel has no thumbnails")
 	}
-	if r.togglePanel(noPanel); r.pages.grid != nil {
+	r.togglePanel(noPanel)
+	if r.pages.grid != nil {
 		t.Error("the thumbnails remain after their panel is closed")
 	}
 }
 
 func TestUnreadVersionOpensWithItsChanges(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Fake.VersionRows, s.Fake.ReaderView.Position.Place.Version = screentest.SampleVersions(), 3
+	s.Fake.VersionRows = screentest.SampleVersions()
+	s.Fake.ReaderView.Position.Place.Version = 3
 	d := s.Fake.ReaderView.Document
-	d.Version, d.LastReadVersion, d.LastReadPage = 3, 1, 2
-	if screensUnderTest(s).OpenDocument("m", d); !s.ShowsText(i18n.T("changes.loading")) {
+	d.Version = 3
+	d.LastReadVersion = 1
+	d.LastReadPage = 2
+	screensUnderTest(s).OpenDocument("m", d)
+	if !s.ShowsText(i18n.T("changes.loading")) {
 		t.Error("the list of changes is not open")
 	}
 }
@@ -249,8 +268,12 @@ func TestPresentedOldVersionIsNotCalledNew(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Fake.ReaderView.HasNewerVersion = true
 	d := s.Fake.ReaderView.Document
-	d.Version, d.LastReadVersion, d.LastReadPage, d.PresentedPage = 2, 1, 2, 6
-	if screensUnderTest(s).OpenDocument("m", d); s.ShowsText(i18n.T("reading_list.opened_new", 2)) {
+	d.Version = 2
+	d.LastReadVersion = 1
+	d.LastReadPage = 2
+	d.PresentedPage = 6
+	screensUnderTest(s).OpenDocument("m", d)
+	if s.ShowsText(i18n.T("reading_list.opened_new", 2)) {
 		t.Error("the old version is announced as the new one")
 	}
 }

@@ -148,7 +148,8 @@ func TestTextViewSaysThatHandwritingCouldNotBeRead(t *testing.T) {
 	s, r := newReflowHarness(t, doc, screentest.VietnameseOptions(1), screentest.PhoneSize)
 	enableReflow(s, r)
 	waitForTextLayer(s, r)
-	if s.Update(); !s.ShowsText(i18n.T("reader.text_unreadable")) {
+	s.Update()
+	if !s.ShowsText(i18n.T("reader.text_unreadable")) {
 		t.Error("the reader is not told")
 	}
 }
@@ -159,7 +160,8 @@ func TestTappedLinkHidesNoNoticeInTheTextView(t *testing.T) {
 	waitForTextLayer(s, r)
 	r.textLayer.tappedURL = "https://example.org"
 	enableReflow(s, r)
-	if s.Update(); r.textLayer.tappedURL == "" || r.buildNotice() == nil {
+	s.Update()
+	if r.textLayer.tappedURL == "" || r.buildNotice() == nil {
 		t.Error("the way back to the presenter is missing")
 	}
 }
@@ -170,10 +172,13 @@ func TestOpenPageGetsRecognizedText(t *testing.T) {
 	s, r := newReflowHarness(t, doc, screentest.VietnameseOptions(1), screentest.PhoneSize)
 	enableReflow(s, r)
 	waitForTextLayer(s, r)
-	if s.Update(); r.reflow.isShowing() || !s.ShowsText(i18n.T("reader.text_pending")) {
+	s.Update()
+	if r.reflow.isShowing() || !s.ShowsText(i18n.T("reader.text_pending")) {
 		t.Fatal("the stamp of a pending scan is shown as its text")
 	}
-	doc.PageText.Pending, doc.PageText.Recognized, doc.TextReplaced = false, true, true
+	doc.PageText.Pending = false
+	doc.PageText.Recognized = true
+	doc.TextReplaced = true
 	s.Update()
 	waitForTextLayer(s, r)
 	for i := 0; i < 200 && !r.reflow.Load().Loaded; i++ {
@@ -202,7 +207,8 @@ func TestReflowFollowsPage(t *testing.T) {
 		t.Fatal("no text is shown")
 	}
 	r.reflow.Scroll.Scrolled(scrollDown(100))
-	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 7, 7
+	s.Fake.ReaderView.Page = 7
+	s.Fake.ReaderView.Position.Place.Page = 7
 	s.Update()
 	for i := 0; i < 100 && (!r.reflow.Load().Loaded); i++ {
 		s.RunOneQueuedFunc(50 * time.Millisecond)

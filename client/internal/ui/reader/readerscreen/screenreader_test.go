@@ -42,7 +42,8 @@ func TestBlockedDocumentGivesWayToTheReason(t *testing.T) { // [A23]
 	s, r := openWithScreenReader(t)
 	s.TopView().(*Page).openSidePanel = pagesPanel // it has its own scroll container
 	s.Fake.Doc.Withheld = true
-	s.Fake.Doc, s.Fake.DocumentLoadErr = nil, device.NewError(string(meeting.ConfidentialElsewhere))
+	s.Fake.Doc = nil
+	s.Fake.DocumentLoadErr = device.NewError(string(meeting.ConfidentialElsewhere))
 	s.Update()
 	r.Update()
 	lines := strings.Join(r.Lines(), "\n")
@@ -72,7 +73,8 @@ func TestPageTurnIsAnnouncedInReflowMode(t *testing.T) {
 	s.Fake.ReaderView.Page++
 	s.Update()
 	r.WaitFor(sampleSentence, s.RunOneQueuedFunc)
-	if want := []string{i18n.T("a11y.page", s.Fake.ReaderView.Page, doc.PageCount)}; !page.reflow.isShowing() || !slices.Equal(r.Announced, want) {
+	want := []string{i18n.T("a11y.page", s.Fake.ReaderView.Page, doc.PageCount)}
+	if !page.reflow.isShowing() || !slices.Equal(r.Announced, want) {
 		t.Errorf("announced %q, want %q, in %q", r.Announced, want, r.Lines())
 	}
 }

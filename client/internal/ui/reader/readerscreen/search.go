@@ -23,7 +23,8 @@ func newSearchScreen(a *Area, meetingID string) *docsearch.Screen {
 		r.documentFinder.CurrentHitIndex = index
 		a.Shell.Push(r)
 	})
-	panel.SearchAllDocuments, panel.OpenItem = true, a.OpenItem
+	panel.SearchAllDocuments = true
+	panel.OpenItem = a.OpenItem
 	return docsearch.NewScreen(a.Shell, panel, meetingID)
 }
 

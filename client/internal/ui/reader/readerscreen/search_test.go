@@ -18,7 +18,9 @@ import (
 
 func offlineSearchResults() reader.SearchView {
 	v := screentest.SampleSearchResults()
-	v.Phrase, v.SearchedCacheOnly, v.UncachedPageCount = "dau tu", true, 31
+	v.Phrase = "dau tu"
+	v.SearchedCacheOnly = true
+	v.UncachedPageCount = 31
 	return v
 }
 
@@ -75,7 +77,8 @@ func TestHitInAnIssuedDocumentOpensIt(t *testing.T) {
 	hit := reader.SearchHit{Official: meeting.OfficialRef{Type: official.Minutes}}
 	hit.Position.Place.Page = 3
 	s.Fake.SearchView = reader.SearchView{Phrase: "thu", HitCount: 1, Groups: []reader.DocumentSearchHits{{Title: "Biên bản số 07/BB", Hits: []reader.SearchHit{hit}}}}
-	a, opened := screensUnderTest(s), 0
+	a := screensUnderTest(s)
+	opened := 0
 	a.OpenOfficial = func(_ string, ref meeting.OfficialRef, page int) {
 		if ref == hit.Official && page == 3 {
 			opened++

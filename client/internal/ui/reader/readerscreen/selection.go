@@ -70,7 +70,9 @@ func (w *textLayer) selectedText() string {
 
 // copySelection copies the selected words to the clipboard if the document allows copying.
 func (w *textLayer) copySelection() {
-	if r, selected := w.reader, w.selectedText(); selected != "" && r.doc.AllowsCopyingText() {
+	r := w.reader
+	selected := w.selectedText()
+	if selected != "" && r.doc.AllowsCopyingText() {
 		input.CopyText(selected)
 		r.pageView.ClearSelection()
 		r.Shell.ShowSuccess(i18n.T("reader.copied"))
@@ -79,7 +81,8 @@ func (w *textLayer) copySelection() {
 
 // searchSelection searches all documents of the meeting for the first selected words.
 func (w *textLayer) searchSelection() {
-	r, words := w.reader, strings.Fields(w.selectedText())
+	r := w.reader
+	words := strings.Fields(w.selectedText())
 	r.pageView.ClearSelection()
 	if r.openSidePanel != searchPanel {
 		r.togglePanel(searchPanel)
@@ -107,7 +110,8 @@ func (w *textLayer) selectedLines() (lines []ink.Box) {
 
 // highlightSelection highlights the selected words in the private layer, and returns the last stroke that it made.
 func (w *textLayer) highlightSelection() (s ink.Stroke) {
-	r, state := w.reader, w.reader.annotator.inkState
+	r := w.reader
+	state := w.reader.annotator.inkState
 	state.Target.IsShared = false
 	var err error
 	for lines := range slices.Chunk(w.selectedLines(), ink.MaxHighlightLines) {

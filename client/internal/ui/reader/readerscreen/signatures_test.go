@@ -16,7 +16,9 @@ import (
 
 func fakeWithSignedDocument() *screentest.Fake {
 	f := screentest.SignedInFake()
-	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.HasPreviousPage = 1, 1, false
+	f.ReaderView.Page = 1
+	f.ReaderView.Position.Place.Page = 1
+	f.ReaderView.HasPreviousPage = false
 	at := time.Date(2026, 11, 20, 9, 30, 0, 0, time.Local)
 	f.Doc.SignatureList = []protocol.Signature{
 		{State: protocol.SignatureIntact, Name: "Nguyễn Văn Minh", Unit: "Ủy ban nhân dân tỉnh", Issuer: "CA phục vụ các cơ quan nhà nước G2", At: at, Trusted: true},
@@ -40,7 +42,9 @@ func TestSignatureScreenshots(t *testing.T) {
 		t.Run(p.name, func(t *testing.T) {
 			f := fakeWithSignedDocument()
 			if p.open {
-				f.Doc.SignatureList[0].State, f.Doc.SignatureList[0].Trusted, f.Doc.SignatureList[0].Expired = protocol.SignatureChanged, false, true
+				f.Doc.SignatureList[0].State = protocol.SignatureChanged
+				f.Doc.SignatureList[0].Trusted = false
+				f.Doc.SignatureList[0].Expired = true
 			}
 			s := screentest.New(t, f, p.options, p.size)
 			r := newPage(screensUnderTest(s), "m")
@@ -56,9 +60,12 @@ func TestSignatureScreenshots(t *testing.T) {
 func TestRewrittenAndRevokedScreenshot(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	f := fakeWithSignedDocument()
-	first, second := &f.Doc.SignatureList[0], &f.Doc.SignatureList[1]
-	first.State, first.Trusted = protocol.SignatureRewritten, false
-	second.Trusted, second.RevokedAt = false, second.At.AddDate(0, 0, -3)
+	first := &f.Doc.SignatureList[0]
+	second := &f.Doc.SignatureList[1]
+	first.State = protocol.SignatureRewritten
+	first.Trusted = false
+	second.Trusted = false
+	second.RevokedAt = second.At.AddDate(0, 0, -3)
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
@@ -68,8 +75,11 @@ func TestRewrittenAndRevokedScreenshot(t *testing.T) {
 
 func TestHiddenWordsAndCertifiedTime(t *testing.T) { // [H19b] [H19c]
 	f := fakeWithSignedDocument()
-	first, second := &f.Doc.SignatureList[0], &f.Doc.SignatureList[1]
-	first.State, first.HiddenOnPage, first.HasSignedVersion = protocol.SignatureChanged, 2, true
+	first := &f.Doc.SignatureList[0]
+	second := &f.Doc.SignatureList[1]
+	first.State = protocol.SignatureChanged
+	first.HiddenOnPage = 2
+	first.HasSignedVersion = true
 	second.Timestamp = protocol.Timestamp{State: protocol.TimestampTrusted, At: second.At.Add(2 * time.Hour), Authority: "Máy chủ cấp dấu thời gian G2"}
 	options := screentest.VietnameseOptions(1)
 	options.DownloadURL = func(string, string) {}
@@ -94,7 +104,8 @@ func TestCommentsOfAFileAreListedWithTheirAuthors(t *testing.T) { // [H22e]
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	r.showToolsMenu()
-	if s.Tap(i18n.T("comments.open", 2)); !s.ShowsText("Sở Tài chính · trang 1") || !s.ShowsText(f.Doc.CommentList[1].Text) {
+	s.Tap(i18n.T("comments.open", 2))
+	if !s.ShowsText("Sở Tài chính · trang 1") || !s.ShowsText(f.Doc.CommentList[1].Text) {
 		t.Error("the panel lacks a comment or its author")
 	}
 	uitest.SkipUnderRace(t)
@@ -110,7 +121,8 @@ func TestSignersShownOnFirstPageOnly(t *testing.T) {
 	if !s.HasIconButton(i18n.T("signed.title")) {
 		t.Error("the screen does not say that the document is signed")
 	}
-	f.ReaderView.Page, f.ReaderView.Position.Place.Page = 2, 2
+	f.ReaderView.Page = 2
+	f.ReaderView.Position.Place.Page = 2
 	s.Update()
 	if s.HasIconButton(i18n.T("signed.title")) {
 		t.Error("the signers are also shown on page 2")

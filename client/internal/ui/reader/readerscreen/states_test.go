@@ -52,7 +52,8 @@ func screenCases(t *testing.T) []screentest.Case {
 		f.ReaderView.Bookmarked = true
 		for i, page := range []int{6, 14} {
 			f.BookmarkRows = append(f.BookmarkRows, reader.Bookmark{Position: f.ReaderView.Position, ItemNumber: "2", Title: f.MeetingView.Items[1].Documents[0].Title})
-			f.BookmarkRows[i].Position.Place.Page, f.BookmarkRows[i].OnOldVersion = page, page > 10
+			f.BookmarkRows[i].Position.Place.Page = page
+			f.BookmarkRows[i].OnOldVersion = page > 10
 		}
 		return f
 	}
@@ -103,12 +104,15 @@ func screenCases(t *testing.T) []screentest.Case {
 		{"reader-ended-vi", with(reader.View{Phase: meeting.Closed}), screentest.VietnameseOptions(1), screentest.TabletSize, toReader},
 		{"reader-wishes-vi-phone", func() *screentest.Fake {
 			f := screentest.SignedInFake()
-			f.ReaderView.Waiting, f.ReaderView.CanWithdrawPresenterRequest = screentest.SampleWaiting(), true
+			f.ReaderView.Waiting = screentest.SampleWaiting()
+			f.ReaderView.CanWithdrawPresenterRequest = true
 			return f
 		}, screentest.VietnameseOptions(1), screentest.PhoneSize, toReader},
 		{"reader-two-vi", func() *screentest.Fake {
 			f := fakeWithAnnotations(t) // on page 6, which is not the current page
-			f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.InkView.Target.Page = 5, 5, 5
+			f.ReaderView.Page = 5
+			f.ReaderView.Position.Place.Page = 5
+			f.InkView.Target.Page = 5
 			return f
 		}, layout(pageview.TwoPages), fyne.NewSize(1280, 800), func(s *screentest.Harness) {
 			r := newPage(screensUnderTest(s), "m")
@@ -140,13 +144,15 @@ func screenCases(t *testing.T) []screentest.Case {
 		{"reader-tools-two-vi", with(screentest.ViewFollowingPresenter()), layout(pageview.TwoPages), fyne.NewSize(1280, 800), withPanel(morePanel)},
 		{"reader-together-vi", func() *screentest.Fake {
 			f := screentest.SignedInFake()
-			f.ReaderView.ReadingAheadForbidden, f.ReaderView.LastAllowedPage = true, 6
+			f.ReaderView.ReadingAheadForbidden = true
+			f.ReaderView.LastAllowedPage = 6
 			return f
 		}, screentest.VietnameseOptions(1), screentest.TabletSize, toReader},
 		{"reader-together-en-phone", func() *screentest.Fake {
 			f := screentest.SignedInFake()
 			f.ReaderView = screentest.ViewReadingIndependently()
-			f.ReaderView.ReadingAheadForbidden, f.ReaderView.LastAllowedPage = true, 6
+			f.ReaderView.ReadingAheadForbidden = true
+			f.ReaderView.LastAllowedPage = 6
 			return f
 		}, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, toReader},
 		{"reader-hold-vi", func() *screentest.Fake {

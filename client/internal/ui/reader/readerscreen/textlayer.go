@@ -71,8 +71,13 @@ func (w *textLayer) snapshot() textLayerState {
 		if runtime.GOOS == "js" && want.documentHash == w.loadedPage.documentHash {
 			delay = browserTextDelay
 		}
-		w.loadedPage, w.loaded, w.text, w.words, w.cancelFetch = want, false, protocol.PageText{}, nil, func() {}
-		w.tappedURL, w.tappedComment = "", nil
+		w.loadedPage = want
+		w.loaded = false
+		w.text = protocol.PageText{}
+		w.words = nil
+		w.cancelFetch = func() {}
+		w.tappedURL = ""
+		w.tappedComment = nil
 		if r.doc != nil {
 			w.fetch(want, delay)
 		}
@@ -108,7 +113,9 @@ func (w *textLayer) fetch(want documentPageID, delay time.Duration) {
 
 // setText stores the page text. Its words are selectable only if the text is legible.
 func (w *textLayer) setText(t protocol.PageText) {
-	w.loaded, w.text, w.description = true, t, nil
+	w.loaded = true
+	w.text = t
+	w.description = nil
 	a11y.Invalidate()
 	if !t.HasLegibleText() {
 		return
@@ -205,7 +212,8 @@ func (w *textLayer) followLink(page int) {
 
 // backButton returns the button that goes back to the page with the followed link.
 func (w *textLayer) backButton() fyne.CanvasObject {
-	r, from := w.reader, w.linkSourcePage
+	r := w.reader
+	from := w.linkSourcePage
 	return widget.NewButton(i18n.T("reader.back_from_link", from), widget.ButtonTinted, func() {
 		w.linkSourcePage, w.linkTargetPage = 0, 0
 		r.ShowPage(from)
@@ -235,7 +243,8 @@ func (w *textLayer) handleTap(x, y float32) bool {
 	case link != nil:
 		w.tappedURL = link.URI
 	case comment != nil && !r.controlsProjector(): // the presenter's taps move the projected region
-		w.tappedComment, w.tappedURL = comment, ""
+		w.tappedComment = comment
+		w.tappedURL = ""
 	default:
 		return false
 	}

@@ -25,7 +25,8 @@ import (
 func waitForTextLayer(s *screentest.Harness, r *Page) {
 	s.T.Helper()
 	for range 200 {
-		if s.Update(); r.textLayer.loaded {
+		s.Update()
+		if r.textLayer.loaded {
 			return
 		}
 		s.RunOneQueuedFunc(50 * time.Millisecond)
@@ -113,17 +114,20 @@ func TestTappingLinksInDocument(t *testing.T) {
 	if !r.textLayer.handleTap(130, 215) || !s.HasRecordedCommand("page 14") {
 		t.Errorf("commands: %v", s.Fake.RecordedCommands)
 	}
-	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 14, 14
+	s.Fake.ReaderView.Page = 14
+	s.Fake.ReaderView.Position.Place.Page = 14
 	s.Update()
 	if r.textLayer.actionBar() == nil || r.textLayer.linkSourcePage != 6 {
 		t.Errorf("no back button after following a link; source page %d", r.textLayer.linkSourcePage)
 	}
-	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 15, 15
+	s.Fake.ReaderView.Page = 15
+	s.Fake.ReaderView.Position.Place.Page = 15
 	s.Update()
 	if r.textLayer.linkSourcePage != 0 {
 		t.Error("the back button remains after a page turn")
 	}
-	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 6, 6
+	s.Fake.ReaderView.Page = 6
+	s.Fake.ReaderView.Position.Place.Page = 6
 	waitForTextLayer(s, r)
 	if !r.textLayer.handleTap(130, 240) || r.textLayer.tappedURL == "" || r.textLayer.actionBar() == nil {
 		t.Errorf("the address is not shown")
@@ -164,7 +168,8 @@ func TestTextSelectionScreenshots(t *testing.T) {
 		{"link-vi", documentWithLinks(), screentest.VietnameseOptions(1), screentest.TabletSize, func(_ *screentest.Harness, r *Page) { r.textLayer.handleTap(130, 240) }},
 		{"link-followed-vi-phone", documentWithLinks(), screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness, r *Page) {
 			r.textLayer.handleTap(130, 215)
-			s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 14, 14
+			s.Fake.ReaderView.Page = 14
+			s.Fake.ReaderView.Position.Place.Page = 14
 			s.Update()
 			waitForTextLayer(s, r)
 		}},
@@ -189,7 +194,8 @@ func TestSelectionOffersHighlightNoteAndSearch(t *testing.T) {
 	}
 
 	selectWords(s, r, 9, 30)
-	first, lines := r.textLayer.words[9], r.textLayer.words[30].LineIndex-r.textLayer.words[9].LineIndex+1
+	first := r.textLayer.words[9]
+	lines := r.textLayer.words[30].LineIndex - r.textLayer.words[9].LineIndex + 1
 	s.TapIcon(i18n.T("reader.highlighter"))
 	corners, _ := ink.Unpack(lastStroke().Ink)
 	if lastStroke().Tool != ink.TextHighlight || len(corners) != 2*lines || math.Abs(corners[0].X-float64(first.Rect.X)) > 1 {
@@ -221,7 +227,8 @@ func TestCommentsButtonAppearsWhenTheTextOfItsPageArrives(t *testing.T) { // [H2
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	if waitForTextLayer(s, r); !s.ShowsText(i18n.T("comments.open", 1)) {
+	waitForTextLayer(s, r)
+	if !s.ShowsText(i18n.T("comments.open", 1)) {
 		t.Error("nothing shows that the page has a comment")
 	}
 }
@@ -230,18 +237,22 @@ func TestTapOnAStickyNoteShowsItsWords(t *testing.T) { // [H22e]
 	const words = "Sở Tài chính: Không thống nhất"
 	f := screentest.SignedInFake()
 	f.Doc.CommentList = []protocol.Comment{{Page: 1, Box: [4]float64{500, 20, 520, 40}, Author: "Sở Tài chính", Text: "Không thống nhất"}}
-	f.Doc.PageText.Comments, f.ReaderView.IsAwayFromPresentedPage = f.Doc.CommentList, true
+	f.Doc.PageText.Comments = f.Doc.CommentList
+	f.ReaderView.IsAwayFromPresentedPage = true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	if waitForTextLayer(s, r); r.handleTapAt(480, 30) || s.ShowsText(words) || r.buildNotice() == nil {
+	waitForTextLayer(s, r)
+	if r.handleTapAt(480, 30) || s.ShowsText(words) || r.buildNotice() == nil {
 		t.Error("a tap beside the note opens it")
 	}
 	if !r.handleTapAt(510, 30) || !s.ShowsText(words) || r.buildNotice() != nil {
 		t.Error("a tap on the note does not show its words, or a notice covers them")
 	}
-	f.ReaderView.Page, f.ReaderView.Position.Place.Page = 2, 2
-	if s.Update(); s.ShowsText(words) {
+	f.ReaderView.Page = 2
+	f.ReaderView.Position.Place.Page = 2
+	s.Update()
+	if s.ShowsText(words) {
 		t.Error("the note stays on another page")
 	}
 }

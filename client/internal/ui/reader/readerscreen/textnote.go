@@ -94,8 +94,11 @@ func (p *annotator) startNote(x, y float64) {
 // editNoteOf opens the editor for the note that is attached to a private highlight. A new one goes in the margin.
 func (p *annotator) editNoteOf(highlight ink.Stroke) {
 	const usualHeight = 45 // points
-	paper, strokes := p.view.Paper(), p.inkState.Private.StrokesOnPage(highlight.Page)
-	note, x, y := ink.Stroke{AttachedTo: highlight.ID}, paper.Width+2*marginInset, highlight.Bounds().MinY-ink.NotePadding
+	paper := p.view.Paper()
+	strokes := p.inkState.Private.StrokesOnPage(highlight.Page)
+	note := ink.Stroke{AttachedTo: highlight.ID}
+	x := paper.Width + 2*marginInset
+	y := highlight.Bounds().MinY - ink.NotePadding
 	slices.SortStableFunc(strokes, func(a, b ink.Stroke) int { return cmp.Compare(a.Bounds().MinY, b.Bounds().MinY) })
 	for _, s := range strokes {
 		if b := s.Bounds(); s.AttachedTo == highlight.ID {
@@ -115,10 +118,18 @@ func (p *annotator) newDraft(to annotations.StrokeDestination, note ink.Stroke, 
 	paper := p.view.PaperOf(to)
 	n := noteDraft{To: to, Note: note, X: x, Y: y, Width: paper.Width*ink.MarginRatio - 2*marginInset}
 	if b := note.Bounds(); note.ID != "" {
-		n.X, n.Y, n.Width = b.MinX, b.MinY, b.MaxX-b.MinX
+		n.X = b.MinX
+		n.Y = b.MinY
+		n.Width = b.MaxX - b.MinX
 		paper.HasMargin = paper.HasMargin || b.MaxX > paper.Width+1
-	} else if n.Note.Tool, n.Note.Colour, n.Note.Width = ink.Note, p.inkState.Pen.Colour, p.inkState.Pen.Width; x > paper.Width {
-		n.X, paper.HasMargin = paper.Width+marginInset, true
+	} else {
+		n.Note.Tool = ink.Note
+		n.Note.Colour = p.inkState.Pen.Colour
+		n.Note.Width = p.inkState.Pen.Width
+		if x > paper.Width {
+			n.X = paper.Width + marginInset
+			paper.HasMargin = true
+		}
 	}
 	n.Sheet = paper.Sheet(paper.SheetAt(n.Y + ink.NotePadding))
 	return n
@@ -126,15 +137,20 @@ func (p *annotator) newDraft(to annotations.StrokeDestination, note ink.Stroke, 
 
 // saveNote adds, replaces or, if its text is blank, erases a note. It returns the message for a failure, or "".
 func (p *annotator) saveNote(n noteDraft) string {
-	r, s := p.reader, n.Note
+	r := p.reader
+	s := n.Note
 	var saved []ink.Stroke
 	var err error
-	if s.ID, s.Page, s.Version = annotations.NewStrokeID(), n.To.Page, n.To.Version; strings.TrimSpace(s.Text) != "" {
+	s.ID = annotations.NewStrokeID()
+	s.Page = n.To.Page
+	s.Version = n.To.Version
+	if strings.TrimSpace(s.Text) != "" {
 		s.Ink, _ = n.Sheet.Pack() // Normalize needs a box, and Fit needs the normalized text
 		if s, err = s.Normalize(); err == nil {
 			s, err = notetext.Fit(s, n.X, n.Y, n.Width, n.Sheet)
 		}
-		if saved = append(saved, s); err != nil {
+		saved = append(saved, s)
+		if err != nil {
 			return i18n.T("ink.note_long", ink.MaxText)
 		}
 	}
@@ -159,7 +175,8 @@ func (p *annotator) editNote(n noteDraft) {
 	p.hold()
 	field := input.NewTextArea(i18n.T("ink.note_text"), i18n.T("ink.note_hint"), noteFieldLineCount)
 	closeEditor := func() {
-		if p.saveNoteDraft(noteDraft{To: n.To}); p.editor != nil {
+		p.saveNoteDraft(noteDraft{To: n.To})
+		if p.editor != nil {
 			p.editor.Hide()
 		}
 		p.showCommandResult(nil)

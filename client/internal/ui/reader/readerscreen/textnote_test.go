@@ -27,7 +27,8 @@ func TestNoteDraftSurvivesRestart(t *testing.T) {
 	}
 	exists := f.InkView.Target.Layer
 	f.InkView.Target.Layer.Document = "d2"
-	if s = again(); s.Window.Canvas().Overlays().Top() != nil {
+	s = again()
+	if s.Window.Canvas().Overlays().Top() != nil {
 		t.Error("the draft is restored on another document")
 	}
 	f.InkView.Target.Layer = exists

@@ -68,11 +68,13 @@ func (r *Page) writingButtons(l toolbarLayout) []fyne.CanvasObject {
 
 // buildToolbarRow builds at most 11 controls: one that is needed only at times takes the place of another.
 func (r *Page) buildToolbarRow(l toolbarLayout) fyne.CanvasObject {
-	pen, more := r.annotator, widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), r.showToolsMenu)
+	pen := r.annotator
+	more := widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), r.showToolsMenu)
 	if l.toolCount == 0 {
 		return pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false), more.WithoutLabel())
 	}
-	left, right := []fyne.CanvasObject{widget.NewToolGridRow(toolbarCellWidth, r.writingButtons(l)...)}, []fyne.CanvasObject{more}
+	left := []fyne.CanvasObject{widget.NewToolGridRow(toolbarCellWidth, r.writingButtons(l)...)}
+	right := []fyne.CanvasObject{more}
 	if r.readerView.IsReadOnly {
 		left = nil
 	} else if l.hasLayerChip {

@@ -43,7 +43,8 @@ func (r *Page) signaturePanelContent() []fyne.CanvasObject {
 	if r.doc == nil {
 		return nil
 	}
-	all, label := r.doc.Signatures(), r.saveFileLabel()
+	all := r.doc.Signatures()
+	label := r.saveFileLabel()
 	if r.documentRules.IsConfidential() || r.isIndependent() { // a watermarked copy has no signatures
 		return pane.SignatureDetails(all, nil)
 	}
@@ -83,7 +84,9 @@ func (r *Page) toolsMenu() (items []widget.MenuItem) {
 		}
 	}
 	open := func(p sidePanelKind) func() { return func() { r.togglePanel(p) } }
-	v, pen, isShort := r.readerView, r.annotator, !r.toolbarLayout().hasSearch
+	v := r.readerView
+	pen := r.annotator
+	isShort := !r.toolbarLayout().hasSearch
 	if r.options.Menu != nil {
 		items = r.options.Menu()
 	}
@@ -101,7 +104,8 @@ func (r *Page) toolsMenu() (items []widget.MenuItem) {
 	add(!r.isIndependent() && !v.Position.IsZero() && v.LastAllowedPage == 0 && !r.isTinyWindow, icons.PanelRight, "compare.side_by_side",
 		func() { r.OpenSideBySide(r.meetingID, v.Position) })
 	add(r.hasVersions() && r.changes.Count() == 0, icons.FileDiff, "changes.open", r.openChanges)
-	if items = append(items, menuItems(r.signatureButton())...); !r.pageHasComments() { // otherwise it is a page action
+	items = append(items, menuItems(r.signatureButton())...)
+	if !r.pageHasComments() { // otherwise it is a page action
 		items = append(items, r.commentsMenu()...)
 	}
 	add(isShort || pen.inkState.CanWriteSharedLayer || r.offersFloor() && len(r.pageActions()) > 0, icons.List, "reader.contents", open(pagesPanel))
@@ -124,9 +128,13 @@ func (r *Page) displayPanelContent() []fyne.CanvasObject {
 }
 
 func (r *Page) fitModeButton() fyne.CanvasObject {
-	fit, key, mode := icons.MoveHorizontal, "reader.fit_width", pageview.FitWidth
+	fit := icons.MoveHorizontal
+	key := "reader.fit_width"
+	mode := pageview.FitWidth
 	if r.pageView.FitMode() == pageview.FitWidth {
-		fit, key, mode = icons.Minimize, "reader.fit_page", pageview.FitPage
+		fit = icons.Minimize
+		key = "reader.fit_page"
+		mode = pageview.FitPage
 	}
 	return widget.NewButton(i18n.T(key), widget.ButtonTinted, func() {
 		r.openSidePanel = noPanel

@@ -19,7 +19,8 @@ func (c *meetingChangeTracker) observe(r *Page) {
 		return
 	}
 	if !c.initialized {
-		c.initialized, c.toasts = true, notifier{Shell: r.Shell, Commands: r.Commands, MeetingID: r.meetingID,
+		c.initialized = true
+		c.toasts = notifier{Shell: r.Shell, Commands: r.Commands, MeetingID: r.meetingID,
 			LoadMeeting: r.Agenda.Meeting, OpenNewVersion: r.openChanges, ShowArea: r.ShowArea}
 	}
 	v := r.readerView

@@ -25,18 +25,21 @@ func readingAloneOnPhone(t *testing.T) *screentest.Harness {
 func TestPhoneSaysThatTheDocumentWasReplaced(t *testing.T) {
 	s := readingAloneOnPhone(t)
 	s.Fake.ReaderView.HasNewerVersion = true
-	if s.Redraw(); !s.ShowsText(i18n.T("reader.replaced")) {
+	s.Redraw()
+	if !s.ShowsText(i18n.T("reader.replaced")) {
 		t.Error("the replacement is not reported")
 	}
 	s.Fake.ReaderView.HasNewerVersion = false
 	s.Fake.ReaderView.Position.Place.Version++
-	if s.Redraw(); s.ShowsText(i18n.T("reader.replaced")) {
+	s.Redraw()
+	if s.ShowsText(i18n.T("reader.replaced")) {
 		t.Error("the new version is reported as replaced")
 	}
 	withOldVersionNotes(s.Fake)
 	s.Redraw()
 	s.Tap(i18n.T("ink.show_old"))
-	if s.Redraw(); !s.HasRecordedCommand("document i2 d1 1 5") || s.ShowsText(i18n.T("ink.stayed_on", 1)) {
+	s.Redraw()
+	if !s.HasRecordedCommand("document i2 d1 1 5") || s.ShowsText(i18n.T("ink.stayed_on", 1)) {
 		t.Errorf("want the old notes, and no second toast; commands: %q", s.Fake.RecordedCommands)
 	}
 }
@@ -47,7 +50,8 @@ func TestNotesOfTheLatestOldVersionComeFirst(t *testing.T) {
 	later.Position.Place.Version = 2
 	s.Fake.InkView.UnmatchedPages = append(s.Fake.InkView.UnmatchedPages, later)
 	s.Fake.ReaderView.Position.Place.Version += 2
-	if s.Redraw(); !s.ShowsText(i18n.T("ink.stayed_on", 2)) {
+	s.Redraw()
+	if !s.ShowsText(i18n.T("ink.stayed_on", 2)) {
 		t.Error("the toast does not name version 2")
 	}
 }
@@ -55,15 +59,18 @@ func TestNotesOfTheLatestOldVersionComeFirst(t *testing.T) {
 func TestReaderOffersCheckInWhenAnItemStarts(t *testing.T) {
 	for presence, want := range map[attendance.Presence]bool{"": true, attendance.Present: false} {
 		s := readingAloneOnPhone(t)
-		s.Fake.MeetingView.CheckIn, s.Fake.MeetingView.SittingCount = agenda.CheckInStatus{CanCheckIn: true, Presence: presence}, 2
+		s.Fake.MeetingView.CheckIn = agenda.CheckInStatus{CanCheckIn: true, Presence: presence}
+		s.Fake.MeetingView.SittingCount = 2
 		s.Fake.ReaderView.CurrentItem = "next"
-		if s.Redraw(); s.ShowsText(i18n.T("attendance.not_yet_me")) != want {
+		s.Redraw()
+		if s.ShowsText(i18n.T("attendance.not_yet_me")) != want {
 			t.Fatalf("presence %q: want the offer: %v", presence, want)
 		}
 		if !want {
 			continue
 		}
-		if s.Tap(i18n.T("attendance.i_am_here")); !s.HasRecordedCommand(meeting.RecordPresence{As: attendance.Present, Sitting: 2}) {
+		s.Tap(i18n.T("attendance.i_am_here"))
+		if !s.HasRecordedCommand(meeting.RecordPresence{As: attendance.Present, Sitting: 2}) {
 			t.Errorf("commands: %q", s.Fake.RecordedCommands)
 		}
 	}
@@ -72,14 +79,21 @@ func TestReaderOffersCheckInWhenAnItemStarts(t *testing.T) {
 func TestOldVersionIsMarkedAndCanBeLeftUnderEveryNotice(t *testing.T) {
 	for name, change := range map[string]func(*reader.View){
 		"another page is presented": func(*reader.View) {},
-		"the next item has no page": func(v *reader.View) { v.IsAwayFromPresentedPage, v.ItemMovedOnTo = false, "3" },
-		"the meeting has ended":     func(v *reader.View) { v.IsAwayFromPresentedPage, v.Phase = false, meeting.Closed },
+		"the next item has no page": func(v *reader.View) {
+			v.IsAwayFromPresentedPage = false
+			v.ItemMovedOnTo = "3"
+		},
+		"the meeting has ended": func(v *reader.View) {
+			v.IsAwayFromPresentedPage = false
+			v.Phase = meeting.Closed
+		},
 	} {
 		s := readingAloneOnPhone(t)
 		change(&s.Fake.ReaderView)
 		s.Fake.ReaderView.HasNewerVersion = true
 		s.Redraw()
-		if s.HideToast(); !s.ShowsText(i18n.T("reader.old_title", s.Fake.ReaderView.Document.Title)) {
+		s.HideToast()
+		if !s.ShowsText(i18n.T("reader.old_title", s.Fake.ReaderView.Document.Title)) {
 			t.Errorf("%s: the title does not mark the old version", name)
 		}
 		if !s.TapIcon(i18n.T("reader.open_new")) || !s.HasRecordedCommand("newest") {
@@ -93,7 +107,8 @@ func TestReturnToPresenterClosesAPanelThatCoversThePage(t *testing.T) {
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	r.togglePanel(morePanel)
-	if r.backToPresenter(); r.openSidePanel != noPanel {
+	r.backToPresenter()
+	if r.openSidePanel != noPanel {
 		t.Error("the panel hides the presented page")
 	}
 }
@@ -102,7 +117,8 @@ func TestVersionToastClosesWithTheReader(t *testing.T) {
 	s := readingAloneOnPhone(t)
 	s.Fake.ReaderView.HasNewerVersion = true
 	s.Redraw()
-	if s.Pop(); s.ShowsText(i18n.T("reader.replaced")) {
+	s.Pop()
+	if s.ShowsText(i18n.T("reader.replaced")) {
 		t.Error("the toast still offers to act on the closed reader")
 	}
 }

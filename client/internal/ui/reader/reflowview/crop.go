@@ -29,7 +29,8 @@ func NewCroppedImage(page *image.RGBA, region pageview.PageRect, pageWidth, page
 		return nil
 	}
 	b := page.Bounds()
-	sx, sy := float32(b.Dx())/pageWidth, float32(b.Dy())/pageHeight
+	sx := float32(b.Dx()) / pageWidth
+	sy := float32(b.Dy()) / pageHeight
 	area := image.Rect(floor(region.X*sx), floor(region.Y*sy), ceil((region.X+region.W)*sx), ceil((region.Y+region.H)*sy)).Add(b.Min).Intersect(b)
 	if area.Empty() {
 		return nil
@@ -125,7 +126,9 @@ func (c *CropView) Tapped(*fyne.PointEvent) { render.CallIfSet(c.onTapped) }
 func (c *CropView) CreateRenderer() fyne.WidgetRenderer {
 	p := &c.objects
 	p.image = &canvas.Image{FillMode: canvas.ImageFillStretch}
-	p.border, p.scrollbarTrack, p.scrollbarThumb = render.NewRect(), render.NewRect(), render.NewRect()
+	p.border = render.NewRect()
+	p.scrollbarTrack = render.NewRect()
+	p.scrollbarThumb = render.NewRect()
 	return c.paint(p)
 }
 
@@ -137,7 +140,8 @@ func (c *CropView) paint(p *cropViewCanvasObjects) fyne.WidgetRenderer {
 		render.Place(p.image, 0, 0, min(w, size.Width), h)
 		render.Place(p.border, 0, 0, min(w, size.Width), h)
 		wide := w > size.Width+0.5
-		p.scrollbarTrack.Hidden, p.scrollbarThumb.Hidden = !wide, !wide
+		p.scrollbarTrack.Hidden = !wide
+		p.scrollbarThumb.Hidden = !wide
 		if wide {
 			t := theme.Scaled(cropScrollbarHeight)
 			render.Place(p.scrollbarTrack, 0, h, size.Width, t)
@@ -167,7 +171,8 @@ func (c *CropView) showVisiblePart(w, width float32) {
 	}
 	out := image.NewRGBA(image.Rect(0, 0, max(to-from, 1), all.Dy()))
 	pixels.Draw(out, out.Rect, c.crop.img, image.Pt(from, 0), pixels.Src)
-	c.objects.firstVisiblePixelColumn, c.objects.image.Image = from, out
+	c.objects.firstVisiblePixelColumn = from
+	c.objects.image.Image = out
 	c.objects.image.Refresh()
 }
 

@@ -102,7 +102,8 @@ func (v *View) Load() State {
 	l := State{Enabled: true, TextScaleIndex: v.textScaleIndex}
 	v.load()
 	if v.page != nil {
-		l.Loaded, l.ErrorCode = true, device.ErrorCode(v.page.err)
+		l.Loaded = true
+		l.ErrorCode = device.ErrorCode(v.page.err)
 	}
 	return l
 }
@@ -110,7 +111,10 @@ func (v *View) Load() State {
 // reset cancels loading and releases the content of the page.
 func (v *View) reset() {
 	v.cancelLoad()
-	v.loadedPage, v.page, v.content, v.shownPage = nil, nil, nil, nil
+	v.loadedPage = nil
+	v.page = nil
+	v.content = nil
+	v.shownPage = nil
 }
 
 // ChangeTextSize makes the text larger or smaller by a number of steps.
@@ -129,8 +133,13 @@ func (v *View) load() {
 	}
 	v.cancelLoad()
 	ctx, cancel := context.WithCancel(context.Background())
-	v.loadedPage, v.colorMode, v.page, v.cancelLoad, v.content = want, v.shell.Preferences().Paper, nil, cancel, nil
-	doc, colorMode := r.Document, v.colorMode
+	v.loadedPage = want
+	v.colorMode = v.shell.Preferences().Paper
+	v.page = nil
+	v.cancelLoad = cancel
+	v.content = nil
+	doc := r.Document
+	colorMode := v.colorMode
 	go func() {
 		defer cancel()
 		got := loadReflowedPage(ctx, doc, r.Page, colorMode)
@@ -202,7 +211,8 @@ func (v *View) Draw(page fyne.CanvasObject) fyne.CanvasObject {
 	}
 	strip := v.header(notice, v.textSizeButtons()...)
 	if v.source().IsTinyWindow { // scroll the header with the text to save space
-		column, strip = widget.Column(0, strip, column), nil
+		column = widget.Column(0, strip, column)
+		strip = nil
 	}
 	if v.shownPage != v.loadedPage {
 		v.shownPage = v.loadedPage

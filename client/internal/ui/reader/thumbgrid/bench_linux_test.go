@@ -40,7 +40,8 @@ func BenchmarkThumbsScroll(b *testing.B) {
 			w := test.NewWindow(nil)
 			w.Resize(screentest.TabletSize)
 			f := screentest.SignedInFake()
-			f.Doc.PageCount, f.ReaderView.PageCount = pages, pages
+			f.Doc.PageCount = pages
+			f.ReaderView.PageCount = pages
 			s := screentest.StartAppInWindow(f, w, screentest.VietnameseOptions(1))
 			b.Cleanup(s.Close)
 			g := openGrid(b, s)

@@ -89,7 +89,8 @@ func (g *Grid) SetBadges(annotated, bookmarked []int) {
 	if slices.Equal(annotated, g.annotatedPages) && slices.Equal(bookmarked, g.bookmarkedPages) {
 		return
 	}
-	g.annotatedPages, g.bookmarkedPages = slices.Clone(annotated), slices.Clone(bookmarked)
+	g.annotatedPages = slices.Clone(annotated)
+	g.bookmarkedPages = slices.Clone(bookmarked)
 	for page, t := range g.cellsByPage {
 		if t.page == page {
 			t.updateAppearance(page == g.currentPage)
@@ -259,18 +260,28 @@ func (t *thumbnailCell) setImage(img *image.RGBA) {
 
 // updateAppearance updates the page number, the current-page highlight and the badges.
 func (t *thumbnailCell) updateAppearance(current bool) {
-	edge, stroke, ink := theme.SeparatorColor, float32(1), theme.SecondaryTextColor
+	edge := theme.SeparatorColor
+	stroke := float32(1)
+	ink := theme.SecondaryTextColor
 	if current {
-		edge, stroke, ink = theme.AccentColor, 3, theme.Foreground
+		edge = theme.AccentColor
+		stroke = 3
+		ink = theme.Foreground
 	}
-	t.frame.FillColor, t.frame.StrokeColor, t.frame.StrokeWidth = theme.Color(theme.PageBackground), theme.Color(edge), stroke
-	t.pageNumberText.Text, t.pageNumberText.Color, t.pageNumberText.TextSize = strconv.Itoa(t.page), theme.Color(ink), theme.Size(theme.SecondaryTextSize)
+	t.frame.FillColor = theme.Color(theme.PageBackground)
+	t.frame.StrokeColor = theme.Color(edge)
+	t.frame.StrokeWidth = stroke
+	t.pageNumberText.Text = strconv.Itoa(t.page)
+	t.pageNumberText.Color = theme.Color(ink)
+	t.pageNumberText.TextSize = theme.Size(theme.SecondaryTextSize)
 	t.pageNumberText.TextStyle.Bold = current
 	_, wrote := slices.BinarySearch(t.grid.annotatedPages, t.page)
-	t.annotatedIconBackground.Hidden, t.annotatedIcon.Hidden = !wrote, !wrote
+	t.annotatedIconBackground.Hidden = !wrote
+	t.annotatedIcon.Hidden = !wrote
 	t.annotatedIconBackground.FillColor = theme.Color(theme.AccentColor)
 	_, marked := slices.BinarySearch(t.grid.bookmarkedPages, t.page)
-	t.bookmarkIconBackground.Hidden, t.bookmarkIcon.Hidden = !marked, !marked
+	t.bookmarkIconBackground.Hidden = !marked
+	t.bookmarkIcon.Hidden = !marked
 	t.bookmarkIconBackground.FillColor = theme.Color(theme.AccentColor)
 	t.bookmarkIconBackground.Refresh()
 	t.bookmarkIcon.Refresh()

@@ -16,7 +16,10 @@ import (
 
 func openReaderWithLongDocument(t *testing.T, pages int) (*screentest.Harness, *Grid) {
 	f := screentest.SignedInFake()
-	f.Doc.PageCount, f.ReaderView.PageCount, f.ReaderView.Page, f.ReaderView.Position.Place.Page = pages, pages, 500, 500
+	f.Doc.PageCount = pages
+	f.ReaderView.PageCount = pages
+	f.ReaderView.Page = 500
+	f.ReaderView.Position.Place.Page = 500
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	return s, openGrid(t, s)
 }
@@ -148,7 +151,8 @@ func BenchmarkThumbs(b *testing.B) {
 	w.Resize(fyne.NewSize(340, 640))
 	offset := float32(0)
 	for b.Loop() {
-		if offset += 55; offset > 50_000 {
+		offset += 55
+		if offset > 50_000 {
 			offset = 0
 		}
 		g.ScrollToOffset(offset)

@@ -90,7 +90,9 @@ func (v *rollCallPage) updateTable() {
 }
 
 func (v *rollCallPage) attendeeRow(r rollcall.Attendee) table.Row {
-	name, presence, column := table.Cell{Text: r.Name}, presenceCell(r), presenceColumn
+	name := table.Cell{Text: r.Name}
+	presence := presenceCell(r)
+	column := presenceColumn
 	if v.attendanceView.CanRecordAttendance {
 		name.OnPress = func() {
 			if r.Presence == "" {
@@ -114,7 +116,8 @@ func (v *rollCallPage) attendeeRow(r rollcall.Attendee) table.Row {
 		}
 	}
 	if v.isCompact {
-		if column = 1; r.Presence == attendance.Absent && r.InvitationResponse.Reason != "" {
+		column = 1
+		if r.Presence == attendance.Absent && r.InvitationResponse.Reason != "" {
 			name.Text += "\n" + i18n.T("rsvp.because", display.Truncate(r.InvitationResponse.Reason, 40))
 		}
 		return table.Row{ID: string(r.ID), Cells: []table.Cell{name, presence}}
@@ -146,7 +149,8 @@ func remarkCell(r rollcall.Attendee) table.Cell {
 		parts = append(parts, datefmt.Time(r.Since.Local()))
 	}
 	if r.Presence != "" && r.ArrivedLate {
-		parts, cell.Color = append(parts, i18n.T("attendance.late")), theme.NegativeColor
+		parts = append(parts, i18n.T("attendance.late"))
+		cell.Color = theme.NegativeColor
 	}
 	if r.StandInFor != "" {
 		parts = append(parts, i18n.T("rsvp.account_for", r.StandInFor))
@@ -170,7 +174,9 @@ func (v *rollCallPage) askForReason(r rollcall.Attendee) {
 		Objects: []fyne.CanvasObject{reason, display.AbsenceReasonButtons(reason.SetText)}, Submit: func() bool {
 			reply := meeting.GiveRSVP{Person: r.ID, Reply: meeting.Absent, Reason: reason.Text()}
 			if was := r.InvitationResponse; was.Reply == meeting.SendsSubstitute {
-				reply.Reply, reply.Name, reply.Position = was.Reply, was.Name, was.Position
+				reply.Reply = was.Reply
+				reply.Name = was.Name
+				reply.Position = was.Position
 			}
 			err := v.Commands.Submit(v.meetingID, reply)
 			if err != nil {

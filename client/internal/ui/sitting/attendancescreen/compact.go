@@ -18,7 +18,8 @@ func (a *Area) NewCompactRollCall(meetingID string) pane.Tab {
 	return pane.NewTab(func() any {
 		if v == nil {
 			v = a.newRollCallPage(meetingID)
-			v.isCompact, v.search.OnCancelled = true, a.Shell.Window.Canvas().Unfocus
+			v.isCompact = true
+			v.search.OnCancelled = a.Shell.Window.Canvas().Unfocus
 		}
 		v.attendanceView = a.RollCall.Attendance(meetingID)
 		view := v.attendanceView

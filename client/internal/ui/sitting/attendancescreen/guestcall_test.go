@@ -35,7 +35,8 @@ func TestGuestCallPrompt(t *testing.T) {
 			t.Errorf("after the stage %s, the postponed prompt is shown: %t", stage, shown)
 		}
 	}
-	to.FormOfAddress, to.Since = meeting.Comrade, to.Since.Add(time.Minute)
+	to.FormOfAddress = meeting.Comrade
+	to.Since = to.Since.Add(time.Minute)
 	f.GuestCall = to
 	s.Update()
 	if !s.ShowsText("Mời đại biểu vào phòng họp: nội dung 3") {

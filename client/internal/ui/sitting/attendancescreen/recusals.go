@@ -49,7 +49,8 @@ func (v *recusalsPage) Model() any {
 }
 
 func (v *recusalsPage) selectedItem() (index int, people []rollcall.RecusalRow) {
-	if index = slices.IndexFunc(v.items, func(i rollcall.RecusalItem) bool { return i.ID == v.item }); index >= 0 {
+	index = slices.IndexFunc(v.items, func(i rollcall.RecusalItem) bool { return i.ID == v.item })
+	if index >= 0 {
 		people = v.items[index].People
 	}
 	return index, people
@@ -96,7 +97,8 @@ func (v *recusalsPage) formObjects() []fyne.CanvasObject {
 }
 
 func (v *recusalsPage) declare() {
-	reason, problem := strings.TrimSpace(v.reason.Text()), ""
+	reason := strings.TrimSpace(v.reason.Text())
+	problem := ""
 	if n := utf8.RuneCountInString(reason); n == 0 || n > meeting.MaxRecusalReason {
 		problem = i18n.T("recusal.reason_needed", meeting.MaxRecusalReason)
 	} else if err := v.Commands.Submit(v.meetingID, meeting.DeclareRecusal{Item: v.item, Person: v.person, Reason: reason}); err != nil {

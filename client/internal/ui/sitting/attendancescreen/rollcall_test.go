@@ -146,7 +146,8 @@ func TestSearchHintFollowsTheLanguage(t *testing.T) {
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("agenda.people"))
 	s.Tap(i18n.T("attendance.title"))
-	old, preferences := i18n.T("desk.find_name"), s.Preferences()
+	old := i18n.T("desk.find_name")
+	preferences := s.Preferences()
 	preferences.Language = i18n.English
 	s.SetPreferences(preferences)
 	if slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(e uitest.Element) bool { return e.Text == old }) {
@@ -157,7 +158,8 @@ func TestSearchHintFollowsTheLanguage(t *testing.T) {
 func TestReasonForAnAbsenceKeepsTheStandIn(t *testing.T) {
 	f := screentest.FakeWithAttendance(true)
 	absent := &f.AttendanceView.Rows[3]
-	absent.CanBeExcused, absent.InvitationResponse = true, meeting.RSVP{Reply: meeting.SendsSubstitute, Name: "Vũ Văn Hải"}
+	absent.CanBeExcused = true
+	absent.InvitationResponse = meeting.RSVP{Reply: meeting.SendsSubstitute, Name: "Vũ Văn Hải"}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("agenda.people"))

@@ -53,7 +53,8 @@ func (a *Area) openSeatingPlan(meetingID string) {
 	v.unseated.SetParentScroll(v.scroll)
 	v.unseated.OnActivated = func(id string) {
 		people := v.seatsView.PeopleWithoutSeat
-		if at := slices.IndexFunc(people, func(r rollcall.SeatRow) bool { return string(r.Person.ID) == id }); at >= 0 && v.seatsView.CanAssignSeats {
+		at := slices.IndexFunc(people, func(r rollcall.SeatRow) bool { return string(r.Person.ID) == id })
+		if at >= 0 && v.seatsView.CanAssignSeats {
 			v.selectPerson(people[at].Person)
 		}
 	}
@@ -86,10 +87,12 @@ func (v *seatingPage) Back() bool {
 }
 
 func (v *seatingPage) Draw() fyne.CanvasObject {
-	s, h := v.seatsView, widget.PageHeader{Title: v.Title()}
+	s := v.seatsView
+	h := widget.PageHeader{Title: v.Title()}
 	var objects []fyne.CanvasObject
 	if s.MeetingExists && s.CanAssignSeats {
-		h.Menu, objects = v.menu(), append(objects, widget.NewWrappingRow(theme.Gap, v.buildControls()...))
+		h.Menu = v.menu()
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, v.buildControls()...))
 	}
 	switch {
 	case !s.MeetingExists:
@@ -139,11 +142,13 @@ func (v *seatingPage) buildControls() []fyne.CanvasObject {
 		commands = append(commands, meeting.ArrangeSeats{Shape: shape, ByPrecedence: s.Shape == seating.NoSeatingPlan})
 	}
 	if s.HallHasSeatMap {
-		options, commands = append(options, input.MenuOption{Label: i18n.T("seats.hall_use")}), append(commands, meeting.ArrangeSeats{FromHall: true})
+		options = append(options, input.MenuOption{Label: i18n.T("seats.hall_use")})
+		commands = append(commands, meeting.ArrangeSeats{FromHall: true})
 	}
 	selected := slices.Index(seating.Shapes(), s.Shape)
 	layout := input.NewDropDown("", options, selected, nil)
-	layout.Placeholder, layout.OnSelected = i18n.T("seats.choose_layout"), func(i int) {
+	layout.Placeholder = i18n.T("seats.choose_layout")
+	layout.OnSelected = func(i int) {
 		layout.SetSelected(selected) // the command may be refused, or change nothing
 		v.arrange(commands[i])
 	}
@@ -187,7 +192,8 @@ func (v *seatingPage) hallAction(labelKey string, icon icons.Name, plan seating.
 	return []widget.MenuItem{{Icon: icon, Label: i18n.T(labelKey), Run: func() {
 		v.Shell.Confirm(ask, func() {
 			v.Shell.Host.Send(protocol.SaveHall.With(hall).Call, func(err error) {
-				if v.Shell.ShowCommandResult(err); err == nil {
+				v.Shell.ShowCommandResult(err)
+				if err == nil {
 					v.Shell.ShowSuccess(i18n.T("seats.hall_done"))
 				}
 			})
@@ -198,10 +204,12 @@ func (v *seatingPage) hallAction(labelKey string, icon icons.Name, plan seating.
 // buildLegend explains the seat symbols and shows how many people are in each attendance state. The numbers must match
 // the attendance list, so they include the current speaker and people without a seat.
 func (v *seatingPage) buildLegend() fyne.CanvasObject {
-	count, speaker := map[chart.SeatState]int{}, ""
+	count := map[chart.SeatState]int{}
+	speaker := ""
 	for _, s := range slices.Concat(v.seatsView.Seats, v.seatsView.PeopleWithoutSeat) {
 		if s.IsSpeaking {
-			speaker, s.IsSpeaking = s.Person.Name, false
+			speaker = s.Person.Name
+			s.IsSpeaking = false
 		}
 		count[display.SeatState(s)]++
 	}
@@ -250,7 +258,8 @@ func (v *seatingPage) buildSeatingPlan() fyne.CanvasObject {
 
 // visibleRegion returns the visible part of the seating plan, in the plan's own coordinates (not pixels).
 func (v *seatingPage) visibleRegion() (left, top, width, height float64) {
-	width, height = v.seatsView.Width, v.seatsView.Height
+	width = v.seatsView.Width
+	height = v.seatsView.Height
 	if v.zoomedSeatNumber == 0 {
 		return 0, 0, width, height
 	}

@@ -146,7 +146,8 @@ func testAssignSeats(t *testing.T) {
 	s.ExpectCommands(meeting.ArrangeSeats{Shape: seating.UShape, Seats: 20}, meeting.ArrangeSeats{Shape: "u", ByPrecedence: true})
 	s.Tap(i18n.T("seats.cards"))
 	s.RunQueuedWork()
-	if s.ExpectCommands("GET /v1/meetings/m/seat-cards"); saved != "ma-qr-bao-co-mat.pdf /v1/meetings/m/seat-cards" {
+	s.ExpectCommands("GET /v1/meetings/m/seat-cards")
+	if saved != "ma-qr-bao-co-mat.pdf /v1/meetings/m/seat-cards" {
 		t.Errorf("saved file: %q", saved)
 	}
 	s.Choose("", i18n.T("seats.hall"))
@@ -194,7 +195,9 @@ func TestLegendCountsSpeakerAndUnseatedAsPresent(t *testing.T) {
 func TestSaveTheSeatMapOfTheHall(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := fakeWithSeating(seating.UShape, 19, true)()
-		f.SeatsView.Hall.ID, f.SeatsView.Hall.Name, f.SeatsView.Hall.Plan.Seats = "h", "Hội trường", 19
+		f.SeatsView.Hall.ID = "h"
+		f.SeatsView.Hall.Name = "Hội trường"
+		f.SeatsView.Hall.Plan.Seats = 19
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 		areaUnderTest(s).openSeatingPlan("m")
 		f.RecordedCommands = nil

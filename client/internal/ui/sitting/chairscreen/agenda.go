@@ -25,7 +25,8 @@ type agendaRow struct {
 
 func newAgendaRow(i agenda.ItemRow) agendaRow {
 	r := agendaRow{ID: i.ID, Number: i.Number, Title: itemTitle(i), IsCurrent: i.IsCurrent, IsDone: i.State == meeting.Done, Restricted: i.Restricted, IsSubItem: i.Parent != ""}
-	used, planned := wholeMinutes(i.UsedTime), wholeMinutes(i.PlannedTime)
+	used := wholeMinutes(i.UsedTime)
+	planned := wholeMinutes(i.PlannedTime)
 	switch {
 	case used > 0 && planned > 0:
 		r.Subtitle = i18n.T("agenda.minutes_used", used, planned)

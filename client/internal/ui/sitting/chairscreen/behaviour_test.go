@@ -240,7 +240,8 @@ func TestTypedReasonIsKeptWhenCommandIsRefused(t *testing.T) {
 func TestPrimaryButtonIgnoresTapAfterLabelChange(t *testing.T) {
 	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("chair.next_item", 3))
-		r.view.NextStep.LabelArgs, r.view.NextStep.Item = []string{"4"}, "i4"
+		r.view.NextStep.LabelArgs = []string{"4"}
+		r.view.NextStep.Item = "i4"
 		s.shell.Update()
 		test.Tap(findButton(t, c, i18n.T("chair.next_item", 4)))
 		if len(r.recordedCommands) != 1 {
@@ -287,7 +288,8 @@ func TestUndoIsOfferedInAMessage(t *testing.T) {
 			for _, problem := range uitest.MessageProblems(c, s.shell.Update) {
 				t.Error(problem)
 			}
-			if findButton(t, c, i18n.T("chair.undo")).Tapped(nil); len(r.recordedCommands) != 1 {
+			findButton(t, c, i18n.T("chair.undo")).Tapped(nil)
+			if len(r.recordedCommands) != 1 {
 				t.Errorf("commands: %q", r.recordedCommands)
 			}
 		})
@@ -299,7 +301,8 @@ func TestUndoIsOfferedInAMessage(t *testing.T) {
 func TestPageClosesOnBackOrItemRemoval(t *testing.T) {
 	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		openItemPage(t, c, longTitle)
-		if s.shell.GoBack(); s.pageStack.Depth() != 0 || !hasExactText(c, i18n.T("common.more")) {
+		s.shell.GoBack()
+		if s.pageStack.Depth() != 0 || !hasExactText(c, i18n.T("common.more")) {
 			t.Error("the way back is not there, or twice")
 		}
 		openItemPage(t, c, longTitle)

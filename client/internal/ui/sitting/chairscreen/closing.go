@@ -49,7 +49,8 @@ func closeMeetingConfirmation(items []agenda.ItemRow, earlierQuestions int) widg
 func briefItemList(heading string, items []agenda.ItemRow) string {
 	var lines, numbers []string
 	for _, i := range items {
-		lines, numbers = append(lines, briefItemName(i)), append(numbers, i.Number)
+		lines = append(lines, briefItemName(i))
+		numbers = append(numbers, i.Number)
 	}
 	switch {
 	case len(items) == 0:

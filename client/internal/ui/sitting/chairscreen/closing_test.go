@@ -20,7 +20,8 @@ func viewWithUnfinishedItems() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
 	v.Items[0].Conclusion = agenda.Conclusion{Text: "Thống nhất."}
 	v.Items[1].Conclusion = agenda.Conclusion{Text: "Đồng ý.", ApprovedAt: v.Now}
-	v.Items[2].State, v.Items[2].StateTranslationKey = meeting.Suspended, translationKeysByItemState[meeting.Suspended]
+	v.Items[2].State = meeting.Suspended
+	v.Items[2].StateTranslationKey = translationKeysByItemState[meeting.Suspended]
 	return v
 }
 
@@ -29,7 +30,9 @@ func TestCloseMeetingDialogListsUnfinishedItems(t *testing.T) {
 	finished.Items = finished.Items[:2]
 	inSubItem := viewOfMeetingInProgress()
 	inSubItem.Items = inSubItem.Items[:2]
-	inSubItem.Items[0].State, inSubItem.Items[0].SubItemCount, inSubItem.Items[1].Parent = meeting.Suspended, 1, "i1"
+	inSubItem.Items[0].State = meeting.Suspended
+	inSubItem.Items[0].SubItemCount = 1
+	inSubItem.Items[1].Parent = "i1"
 	long := longAgendaView()
 	long.Items = long.Items[:7]
 	for name, c := range map[string]struct {

@@ -16,7 +16,9 @@ import (
 // viewWithConclusion returns a sitting whose running item has a conclusion that awaits approval.
 func viewWithConclusion() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
-	v.DraftConclusions, v.Stage, v.Alternative = []meeting.ItemID{"i1", "i2"}, chair.StageConclusion, v.NextStep
+	v.DraftConclusions = []meeting.ItemID{"i1", "i2"}
+	v.Stage = chair.StageConclusion
+	v.Alternative = v.NextStep
 	v.NextStep = chair.Step{Kind: chair.StepReviewConclusion, LabelTranslationKey: "chair.review", Item: "i2", Enabled: true}
 	v.Items[1].Conclusion = agenda.Conclusion{Revision: 3, AuthorName: "Đỗ Thị Lan", At: time.Date(2026, 11, 23, 9, 10, 0, 0, time.Local),
 		Text: "Thống nhất trình Hội đồng nhân dân dự toán ngân sách năm 2027.\nGiao Sở Tài chính hoàn thiện hồ sơ trước ngày 10/12/2026."}

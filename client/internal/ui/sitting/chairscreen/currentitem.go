@@ -35,33 +35,52 @@ func (s *Screen) placeholderContent() (icon icons.Name, title, help string) {
 	case !v.Exists:
 		title = i18n.T("common.loading")
 	case v.Phase == meeting.Draft:
-		title, help, icon = i18n.T("chair.not_published"), i18n.T("chair.not_published_help"), icons.Send
+		title = i18n.T("chair.not_published")
+		help = i18n.T("chair.not_published_help")
+		icon = icons.Send
 	case v.Phase == meeting.Published:
-		title, help = i18n.T("chair.not_opened"), s.timeAndPlaceText()
+		title = i18n.T("chair.not_opened")
+		help = s.timeAndPlaceText()
 	case v.Phase == meeting.Paused:
-		title, icon = i18n.T("projector.paused"), icons.Pause
+		title = i18n.T("projector.paused")
+		icon = icons.Pause
 	case v.Phase == meeting.Adjourned:
-		title, help = i18n.T("chair.adjourned"), i18n.T("chair.adjourned_help")
+		title = i18n.T("chair.adjourned")
+		help = i18n.T("chair.adjourned_help")
 	case v.CancellationReason != "":
-		title, help, icon = i18n.T("schedule.cancelled"), v.CancellationReason, icons.X
+		title = i18n.T("schedule.cancelled")
+		help = v.CancellationReason
+		icon = icons.X
 	case v.Phase == meeting.Closed:
-		title, help, icon = i18n.T("projector.closed"), i18n.T("chair.close_help"), icons.CircleCheck
+		title = i18n.T("projector.closed")
+		help = i18n.T("chair.close_help")
+		icon = icons.CircleCheck
 	case v.CurrentItemHidden:
-		title, icon = i18n.T("state.restricted_now"), icons.Lock
+		title = i18n.T("state.restricted_now")
+		icon = icons.Lock
 	case v.CurrentItem != "":
-		title, icon = i18n.T("chair.no_documents"), icons.FileText
+		title = i18n.T("chair.no_documents")
+		icon = icons.FileText
 		if origin, text := s.floor.QuestionBeingAnswered(); text != "" {
 			const maxHeadingRunes = 300 // a longer heading would not fit a tablet
-			if title, help, icon = text, origin, icons.MessageSquareText; utf8.RuneCountInString(text) > maxHeadingRunes {
+			title = text
+			help = origin
+			icon = icons.MessageSquareText
+			if utf8.RuneCountInString(text) > maxHeadingRunes {
 				title, help = origin, text
 			}
 		}
 	case len(v.Items) == 0:
-		title, icon = i18n.T("agenda.empty"), icons.List
+		title = i18n.T("agenda.empty")
+		icon = icons.List
 	case v.NextStep.Kind == chair.StepCloseMeeting:
-		title, help, icon = i18n.T("chair.all_done"), i18n.T("chair.all_done_help"), icons.CircleCheck
+		title = i18n.T("chair.all_done")
+		help = i18n.T("chair.all_done_help")
+		icon = icons.CircleCheck
 	default:
-		title, help, icon = i18n.T("chair.between_items"), i18n.T("chair.between_items_help"), icons.List
+		title = i18n.T("chair.between_items")
+		help = i18n.T("chair.between_items_help")
+		icon = icons.List
 	}
 	return icon, title, help
 }

@@ -26,18 +26,26 @@ func viewWithLongestTexts(items int) chair.ConsoleView {
 	}
 	for i := range v.Items {
 		if v.Items[i].TitleTranslationKey == "" {
-			v.Items[i].Title, v.Items[i].Unit, v.Items[i].ReporterName = titles[i%2], titles[(i+1)%2], name
+			v.Items[i].Title = titles[i%2]
+			v.Items[i].Unit = titles[(i+1)%2]
+			v.Items[i].ReporterName = name
 		}
 	}
-	v.Title, v.Place, v.PresidingName, v.RepresentedChairName = titles[1], titles[0], name, name
-	v.Presenting.DocumentTitle, v.Presenting.PresenterName = titles[1], name
+	v.Title = titles[1]
+	v.Place = titles[0]
+	v.PresidingName = name
+	v.RepresentedChairName = name
+	v.Presenting.DocumentTitle = titles[1]
+	v.Presenting.PresenterName = name
 	for _, people := range [][]device.PersonRow{v.ChairCandidates, v.Secretaries} {
 		for i := range people {
-			people[i].Name, people[i].Position = name, titles[i%2]
+			people[i].Name = name
+			people[i].Position = titles[i%2]
 		}
 	}
 	for i := range v.PresenterRequests {
-		v.PresenterRequests[i].Name, v.PresenterRequests[i].Position = name, titles[i%2]
+		v.PresenterRequests[i].Name = name
+		v.PresenterRequests[i].Position = titles[i%2]
 	}
 	return v
 }

@@ -120,9 +120,13 @@ func viewOfMeetingInProgress() chair.ConsoleView {
 		newItemRow("i5", "5", "", meeting.Waiting, 0, 20),
 		newItemRow("i6", "6", "Kết luận phiên họp", meeting.Waiting, 0, 10),
 	}
-	v.Items[1].ReporterName, v.Items[1].Unit = "Lê Thu Hà", "Sở Tài chính"
+	v.Items[1].ReporterName = "Lê Thu Hà"
+	v.Items[1].Unit = "Sở Tài chính"
 	v.Items[3].ReasonPostponedOrWithdrawn = "chờ bổ sung hồ sơ"
-	v.Items[4].TitleTranslationKey, v.Items[4].Restricted, v.Items[4].CanReadDocuments, v.Items[4].Documents = "state.restricted", true, false, nil
+	v.Items[4].TitleTranslationKey = "state.restricted"
+	v.Items[4].Restricted = true
+	v.Items[4].CanReadDocuments = false
+	v.Items[4].Documents = nil
 	v.Presenting = agenda.PresentationView{DocumentTitle: "Tờ trình 12/TTr-STC", PageCount: 27, PresenterName: "Lê Thu Hà",
 		Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}}
 	v.NextStep = chair.Step{Kind: chair.StepNextItem, LabelTranslationKey: "chair.next_item", LabelArgs: []string{"3"}, Item: "i3", Enabled: true}
@@ -131,16 +135,26 @@ func viewOfMeetingInProgress() chair.ConsoleView {
 		{Person: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc Sở Y tế"}}
 	v.ChairCandidates = []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}}
 	v.Secretaries = []device.PersonRow{{ID: "lan", Name: "Đỗ Thị Lan", Position: "Chuyên viên Văn phòng"}}
-	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanHandOverChair, v.CanSetProjectorMode = true, true, true, true, true
-	v.TotalPlannedTime, v.TotalUsedTime = 140*time.Minute, 60*time.Minute
+	v.CanStartBreak = true
+	v.CanEndSitting = true
+	v.CanCloseMeeting = true
+	v.CanHandOverChair = true
+	v.CanSetProjectorMode = true
+	v.TotalPlannedTime = 140 * time.Minute
+	v.TotalUsedTime = 60 * time.Minute
 	return v
 }
 
 // viewDuringBreak returns a meeting in a break that ends in five minutes.
 func viewDuringBreak() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
-	v.Phase, v.PhaseTranslationKey, v.BreakEndsAt = meeting.Paused, "meetings.paused", v.Now.Add(5*time.Minute)
-	v.CanStartBreak, v.CanExtendBreak, v.CanEndBreak, v.CanSetProjectorMode = false, true, true, false
+	v.Phase = meeting.Paused
+	v.PhaseTranslationKey = "meetings.paused"
+	v.BreakEndsAt = v.Now.Add(5 * time.Minute)
+	v.CanStartBreak = false
+	v.CanExtendBreak = true
+	v.CanEndBreak = true
+	v.CanSetProjectorMode = false
 	v.NextStep = chair.Step{Kind: chair.StepEndBreak, LabelTranslationKey: "chair.resume", Enabled: true}
 	return v
 }
@@ -148,15 +162,27 @@ func viewDuringBreak() chair.ConsoleView {
 // viewOfPublishedMeeting returns a meeting that is published but not opened.
 func viewOfPublishedMeeting() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
-	v.Phase, v.PhaseTranslationKey, v.CurrentItem, v.OpenedAt = meeting.Published, "meetings.published", "", time.Time{}
+	v.Phase = meeting.Published
+	v.PhaseTranslationKey = "meetings.published"
+	v.CurrentItem = ""
+	v.OpenedAt = time.Time{}
 	v.Starts = time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local)
 	v.Place = "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố"
-	v.Presenting, v.PresenterRequests, v.TotalUsedTime = agenda.PresentationView{}, nil, 0
+	v.Presenting = agenda.PresentationView{}
+	v.PresenterRequests = nil
+	v.TotalUsedTime = 0
 	for i := range v.Items {
-		v.Items[i].UsedTime, v.Items[i].IsCurrent, v.Items[i].State, v.Items[i].StateTranslationKey, v.Items[i].ReasonPostponedOrWithdrawn = 0, false, meeting.Waiting, "agenda.planned", ""
+		v.Items[i].UsedTime = 0
+		v.Items[i].IsCurrent = false
+		v.Items[i].State = meeting.Waiting
+		v.Items[i].StateTranslationKey = "agenda.planned"
+		v.Items[i].ReasonPostponedOrWithdrawn = ""
 	}
 	v.NextStep = chair.Step{Kind: chair.StepOpenSitting, LabelTranslationKey: "chair.open_meeting", Enabled: true}
-	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanHandOverChair = false, false, false, false
+	v.CanStartBreak = false
+	v.CanEndSitting = false
+	v.CanCloseMeeting = false
+	v.CanHandOverChair = false
 	return v
 }
 
@@ -172,7 +198,8 @@ func noQuorumView() chair.ConsoleView {
 func longAgendaView() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
 	v.Title = longTitle
-	v.Items[1].UsedTime, v.Items[1].Title = 47*time.Minute, longTitle
+	v.Items[1].UsedTime = 47 * time.Minute
+	v.Items[1].Title = longTitle
 	for n := 7; n <= 40; n++ {
 		v.Items = append(v.Items, newItemRow(fmt.Sprintf("i%d", n), fmt.Sprint(n), longTitle, meeting.Waiting, 0, 15))
 	}
@@ -188,7 +215,11 @@ func viewOfDeputyChair() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
 	v.Me = meeting.Participant{Person: "tuan", Name: "Trần Anh Tuấn", Roles: []meeting.Role{meeting.Chair}}
 	v.CanTakeChair, v.CanHandOverChair = true, false
-	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanSetProjectorMode, v.NextStep.Enabled = false, false, false, false, false
+	v.CanStartBreak = false
+	v.CanEndSitting = false
+	v.CanCloseMeeting = false
+	v.CanSetProjectorMode = false
+	v.NextStep.Enabled = false
 	return v
 }
 
@@ -210,9 +241,11 @@ func viewAfterOpeningMeeting() chair.ConsoleView {
 // the presenter.
 func actingSecretaryView() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
-	v.RepresentedChairName, v.IsChair = "Nguyễn Văn Minh", true
+	v.RepresentedChairName = "Nguyễn Văn Minh"
+	v.IsChair = true
 	v.Me = meeting.Participant{Person: "lan", Name: "Đỗ Thị Lan"}
-	v.Presenting.UserIsPresenter, v.Presenting.PresenterName = true, "Nguyễn Văn Minh"
+	v.Presenting.UserIsPresenter = true
+	v.Presenting.PresenterName = "Nguyễn Văn Minh"
 	return v
 }
 
@@ -225,7 +258,8 @@ func viewWithSeats() chair.ConsoleView {
 
 func (f *fakeConsoleServices) ItemVotes(id string, _ meeting.ItemID) votes.VoteListView {
 	v := f.ListVotes(id)
-	v.Total, v.Votes = len(v.Votes), slices.DeleteFunc(slices.Clone(v.Votes), func(r votes.VoteRow) bool { return r.Item != v.CurrentItem })
+	v.Total = len(v.Votes)
+	v.Votes = slices.DeleteFunc(slices.Clone(v.Votes), func(r votes.VoteRow) bool { return r.Item != v.CurrentItem })
 	return v
 }
 

@@ -70,7 +70,8 @@ func (c *floorSection) View() speakers.SpeakerQueueView { return c.view }
 
 // Refresh updates the section from the controller and reports whether anything was rebuilt.
 func (c *floorSection) Refresh() bool {
-	c.view, c.questionsView = c.service.Floor(c.meetingID), c.service.Questions(c.meetingID)
+	c.view = c.service.Floor(c.meetingID)
+	c.questionsView = c.service.Questions(c.meetingID)
 	if c.view.Speaker.ID != "" {
 		display.FollowSpeech(c.speakerTimerChip, c.view.Speaker.SpeechClock)
 	}

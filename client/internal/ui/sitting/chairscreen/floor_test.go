@@ -98,13 +98,16 @@ func discussionView() speakers.SpeakerQueueView {
 // viewWithOneQueuedSpeaker returns a view with no speaker and one person waiting.
 func viewWithOneQueuedSpeaker() speakers.SpeakerQueueView {
 	v := discussionView()
-	v.Speaker, v.Queue, v.QueueLength = speakers.Speaker{}, v.Queue[1:2], 1
+	v.Speaker = speakers.Speaker{}
+	v.Queue = v.Queue[1:2]
+	v.QueueLength = 1
 	return v
 }
 
 func longQueueView() speakers.SpeakerQueueView {
 	v := discussionView()
-	v.Speaker.Since, v.QueueClosed = uitest.In(-320*time.Second), true
+	v.Speaker.Since = uitest.In(-320 * time.Second)
+	v.QueueClosed = true
 	for n := range 20 {
 		w := v.Queue[2]
 		w.ID = meeting.PersonID(fmt.Sprint("p", n))
@@ -134,7 +137,8 @@ func showSection(t *testing.T, r *fakeSpeakerActions, o theme.Options, size fyne
 // The golden images in testdata have been reviewed by a person.
 func TestFloorScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	column, tablet := fyne.NewSize(360, 800), fyne.NewSize(1280, 800)
+	column := fyne.NewSize(360, 800)
+	tablet := fyne.NewSize(1280, 800)
 	light := theme.Options{Mode: theme.Light}
 	for _, p := range []struct {
 		name     string
@@ -219,13 +223,16 @@ func TestOneTapLetsNextPersonSpeak(t *testing.T) {
 func TestClockTickDoesNotRebuild(t *testing.T) {
 	r := &fakeSpeakerActions{view: discussionView()}
 	c, _ := showSection(t, r, theme.Options{}, fyne.NewSize(360, 800))
-	later, frozen := uitest.In(time.Second), clock.Now
+	later := uitest.In(time.Second)
+	frozen := clock.Now
 	clock.Now = func() time.Time { return later }
 	defer func() { clock.Now = frozen }()
 	if c.Refresh() {
 		t.Error("a second built the list anew")
 	}
-	if text, kind := c.speakerTimerChip.Name(), c.speakerTimerChip.Kind(); text != i18n.T("floor.left", "3:19") || kind != widget.ChipNeutral {
+	text := c.speakerTimerChip.Name()
+	kind := c.speakerTimerChip.Kind()
+	if text != i18n.T("floor.left", "3:19") || kind != widget.ChipNeutral {
 		t.Errorf("the clock says %q", text)
 	}
 	if _, kind := display.SpeakerTime(r.view.Speaker.SpeechClock, uitest.In(140*time.Second)); kind != widget.ChipWaiting {
@@ -243,7 +250,8 @@ func TestChairCallsQuestionAndMarksItAnswered(t *testing.T) {
 		c.Refresh()
 		c.openQuestion("q1")
 		pressFloorButton(t, on, i18n.T("question.settle"))
-		if want := devicetest.Calls("call q1", meeting.MarkQuestionAnswered{Item: "i2", Question: "q1"}); !slices.Equal(r.recordedCommands, want) {
+		want := devicetest.Calls("call q1", meeting.MarkQuestionAnswered{Item: "i2", Question: "q1"})
+		if !slices.Equal(r.recordedCommands, want) {
 			t.Errorf("asked %q, want %q", r.recordedCommands, want)
 		}
 	})

@@ -51,9 +51,11 @@ func (f *footer) refresh() {
 
 // bigButtonLabel names the next speaker if the whole name fits.
 func (f *footer) bigButtonLabel() string {
-	step, queue := f.screen.view.NextStep, f.screen.floor.View().Queue
+	step := f.screen.view.NextStep
+	queue := f.screen.floor.View().Queue
 	if step.Kind == chair.StepCallSpeaker && len(queue) > 0 && queue[0].ID == step.Person {
-		label, size := i18n.T("chair.call", addressedName(queue[0].FormOfAddress, queue[0].PersonRow)), f.bigButtonSize()
+		label := i18n.T("chair.call", addressedName(queue[0].FormOfAddress, queue[0].PersonRow))
+		size := f.bigButtonSize()
 		if widget.NewText(label, widget.StyleCardTitle).HeightFor(size.Width-theme.Scaled(40)) <= size.Height {
 			return label
 		}
@@ -77,8 +79,10 @@ func (f *footer) bigButtonSize() fyne.Size {
 func (f *footer) height() float32 { return f.bigButtonSize().Height + theme.Scaled(2*footerPaddingY) }
 
 func (f *footer) build() fyne.CanvasObject {
-	s, big := f.screen, f.next.button.WithHeight(widget.ButtonHeightLarge)
-	if big.Hidden = s.view.NextStep.Kind == ""; s.shell.IsTinyWidth() {
+	s := f.screen
+	big := f.next.button.WithHeight(widget.ButtonHeightLarge)
+	big.Hidden = s.view.NextStep.Kind == ""
+	if s.shell.IsTinyWidth() {
 		big.WithHeight(widget.ButtonHeightNormal) // for its smaller type; the menu is in the header
 		return widget.WithPadding(2, 2, container.NewGridWrap(f.bigButtonSize(), container.NewStack(big)))
 	}
@@ -90,7 +94,8 @@ func (f *footer) build() fyne.CanvasObject {
 		free := s.windowSize().Width - f.bigButtonSize().Width - theme.Scaled(2*footerPaddingX+3*footerGap) - more.NaturalWidth()
 		if other := f.alternative.button; other.Label() != "" {
 			width := min(other.NaturalWidth(), free)
-			row, free = append(row, container.NewGridWrap(fyne.NewSize(width, other.HeightFor(width)), other)), free-width
+			row = append(row, container.NewGridWrap(fyne.NewSize(width, other.HeightFor(width)), other))
+			free = free - width
 		}
 		row[1] = buildStages(s.view.Stage, free)
 	}

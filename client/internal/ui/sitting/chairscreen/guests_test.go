@@ -40,7 +40,8 @@ func TestGuestsAreCalledInAndDismissedByOneTap(t *testing.T) {
 		for _, label := range []string{"Mời vào", "Đã vào", "Mời ra"} {
 			pressButton(t, c, label)
 		}
-		if want := devicetest.Calls(meeting.SetGuestPresence{Item: "i2", People: []meeting.PersonID{"moi", "cho"}, As: attendance.CalledIntoRoom}, meeting.SetGuestPresence{Item: "i2", People: []meeting.PersonID{"den"}, As: attendance.Present}, meeting.SetGuestPresence{Item: "i2", People: []meeting.PersonID{"trong"}, As: attendance.Left}); !slices.Equal(r.recordedCommands, want) {
+		want := devicetest.Calls(meeting.SetGuestPresence{Item: "i2", People: []meeting.PersonID{"moi", "cho"}, As: attendance.CalledIntoRoom}, meeting.SetGuestPresence{Item: "i2", People: []meeting.PersonID{"den"}, As: attendance.Present}, meeting.SetGuestPresence{Item: "i2", People: []meeting.PersonID{"trong"}, As: attendance.Left})
+		if !slices.Equal(r.recordedCommands, want) {
 			t.Errorf("asked for %q, want %q", r.recordedCommands, want)
 		}
 		says := func(text string) bool {

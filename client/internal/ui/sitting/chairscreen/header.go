@@ -20,15 +20,20 @@ const headerHeight = 56
 
 func (s *Screen) refreshHeader() {
 	v := s.view
-	title, long, short := v.Title, i18n.T("agenda.title"), i18n.T("agenda.title")
+	title := v.Title
+	long := i18n.T("agenda.title")
+	short := i18n.T("agenda.title")
 	if item, ok := s.currentItem(); ok {
 		count := len(slices.DeleteFunc(slices.Clone(v.Items), func(i agenda.ItemRow) bool {
 			_, err := strconv.Atoi(i.Number) // "2.1" and "2a" do not raise the last number
 			return err != nil
 		}))
-		title, long, short = itemTitle(item), i18n.T("chair.item_of", item.Number, count), fmt.Sprint(item.Number, "/", count)
+		title = itemTitle(item)
+		long = i18n.T("chair.item_of", item.Number, count)
+		short = fmt.Sprint(item.Number, "/", count)
 		if strings.Contains(item.Number, ".") { // "1.1/3" would read as a fraction
-			long, short = i18n.T("agenda.item", item.Number), item.Number
+			long = i18n.T("agenda.item", item.Number)
+			short = item.Number
 		}
 	}
 	s.timeChip.Set(s.timeText())
@@ -57,13 +62,17 @@ func (s *Screen) refreshHeader() {
 
 // attendanceChip is green with a quorum, and opens the attendance list.
 func (s *Screen) attendanceChip() widget.BarItem {
-	q, icon, kind := s.view.Quorum, icons.Users, widget.ChipPositive
+	q := s.view.Quorum
+	icon := icons.Users
+	kind := widget.ChipPositive
 	labelKey := "chair.present"
 	if s.view.Phase == meeting.Published && s.view.OpeningQuorum.Present > q.Present {
-		q, labelKey = s.view.OpeningQuorum, "chair.present_with_chair" // who is not on the roll call yet
+		q = s.view.OpeningQuorum
+		labelKey = "chair.present_with_chair" // who is not on the roll call yet
 	}
 	if !q.IsMet() {
-		icon, kind = icons.TriangleAlert, widget.ChipNegative
+		icon = icons.TriangleAlert
+		kind = widget.ChipNegative
 	}
 	open := func() { s.links.OpenAttendance(s.meetingID) }
 	full := widget.NewIconButton(icon, i18n.T(labelKey, q.Present, q.Members), open).AsChip(kind)
@@ -79,7 +88,10 @@ func headerButton(icon icons.Name, long, short string, onTapped func()) widget.B
 // timeText returns the time of the running item, or else the state of the meeting.
 func (s *Screen) timeText() (string, widget.ChipKind) {
 	item, isRunning := s.currentItem()
-	switch v, used, planned := s.view, wholeMinutes(item.UsedTime), wholeMinutes(item.PlannedTime); {
+	v := s.view
+	used := wholeMinutes(item.UsedTime)
+	planned := wholeMinutes(item.PlannedTime)
+	switch {
 	case !v.Exists:
 		return "", widget.ChipNeutral
 	case v.Phase == meeting.Paused && !v.BreakEndsAt.IsZero():

@@ -42,7 +42,9 @@ func (s *Screen) chairRole() (text, label string, action func()) {
 	stop := func(who meeting.PersonID) func() {
 		return func() { s.shell.ShowCommandResult(s.submit(meeting.AllowActing{Person: who})) }
 	}
-	switch v, by := s.view, s.view.SecretaryActingWithoutConsent; {
+	v := s.view
+	by := s.view.SecretaryActingWithoutConsent
+	switch {
 	case v.UserActsForChairWithoutConsent:
 		return i18n.T("chair.covers", v.RepresentedChairName), i18n.T("chair.stop_acting"), stop(v.Me.Person)
 	case v.RepresentedChairName != "":

@@ -71,7 +71,8 @@ func (p *panel) refresh() {
 	}
 	model := []any{caption, name, len(p.clock.Text()), queue.Item, queue.Queue, queue.CanGiveFloor, s.view.NextStep.Person, rows, s.windowSize()}
 	if shown.RebuildIfChanged(model, p.build) {
-		if p.scroll.Refresh(); s.sheet != nil {
+		p.scroll.Refresh()
+		if s.sheet != nil {
 			s.sheet.Refresh()
 		}
 	}
@@ -104,7 +105,9 @@ func (p *panel) activity() (caption, name string) {
 
 // refreshClock shows the speaker's time, or else the time that is left to vote and the turnout.
 func (p *panel) refreshClock() {
-	vote, speaker, label := p.screen.voteStatus(), p.speaker(), p.clock
+	vote := p.screen.voteStatus()
+	speaker := p.speaker()
+	label := p.clock
 	if !p.screen.hasSidePanel() {
 		label = p.summaryClock
 	}
@@ -117,7 +120,9 @@ func (p *panel) refreshClock() {
 }
 
 func (p *panel) showTime(vote voteview.Status, speaker speakers.Speaker, now time.Time) {
-	text, fraction, color := "", vote.Turnout, theme.AccentColor
+	text := ""
+	fraction := vote.Turnout
+	color := theme.AccentColor
 	if speaker.ID != "" {
 		text, _ = display.SpeakerTime(speaker.SpeechClock, now)
 		fraction = 0
@@ -125,7 +130,8 @@ func (p *panel) showTime(vote voteview.Status, speaker speakers.Speaker, now tim
 		text = i18n.FormatDuration(vote.ClosesAt.Sub(now))
 	}
 	if speaker.HasTimeLimit() {
-		if fraction = float32(speaker.Elapsed(now)) / float32(speaker.Limit); speaker.Remaining(now) < 0 {
+		fraction = float32(speaker.Elapsed(now)) / float32(speaker.Limit)
+		if speaker.Remaining(now) < 0 {
 			color = theme.NegativeColor
 		}
 	} else if fraction == 0 {
@@ -138,12 +144,14 @@ func (p *panel) showTime(vote voteview.Status, speaker speakers.Speaker, now tim
 
 // refreshSummary updates the summary, whose height depends only on the window.
 func (p *panel) refreshSummary(caption, name string) {
-	s, line := p.screen, i18n.JoinWithDots(caption, name)
+	s := p.screen
+	line := i18n.JoinWithDots(caption, name)
 	if stage := s.view.Stage; (stage == chair.StageVote || stage == chair.StageConclusion) && p.speaker().ID == "" {
 		line = cmp.Or(s.voteStatus().Text, line)
 	}
 	waiting := s.view.Waiting
-	waiting.Meeting, waiting.DraftConclusions = s.meetingID, len(s.view.DraftConclusions) // also outside a sitting
+	waiting.Meeting = s.meetingID
+	waiting.DraftConclusions = len(s.view.DraftConclusions) // also outside a sitting
 	entries := WaitingEntries(waiting, len(s.announcements))
 	p.summary.RebuildIfChanged([]any{line, len(p.clock.Text()), entries, s.windowSize()}, func() fyne.CanvasObject {
 		open := NewWaitingBar(entries, p.openSheet)
@@ -167,7 +175,8 @@ func (p *panel) build() fyne.CanvasObject {
 	width := theme.Scaled(panelWidth() - 2*panelPadding)
 	height := s.windowSize().Height - theme.Scaled(headerHeight+2*panelPadding+1) - s.footer.height()
 	if !s.hasSidePanel() {
-		width, height = widget.NewSheet(widget.Column(0)).ContentWidth(s.windowSize()), min(height, theme.Scaled(sheetHeight))
+		width = widget.NewSheet(widget.Column(0)).ContentWidth(s.windowSize())
+		height = min(height, theme.Scaled(sheetHeight))
 	}
 	for count := min(len(s.floor.View().Queue), maxQueueRows); ; count-- {
 		top := widget.Column(panelPadding, p.buildActivity(), p.buildQueue(count))
@@ -191,7 +200,8 @@ func (p *panel) arrangeRows() (cards []fyne.CanvasObject) {
 	var order []icons.Name
 	for _, icon := range p.rowOrder {
 		if i := slices.IndexFunc(rows, func(row widget.CardData) bool { return row.Badge.Icon == icon }); i >= 0 {
-			order, cards = append(order, icon), append(cards, widget.NewCard(rows[i], actions[i]))
+			order = append(order, icon)
+			cards = append(cards, widget.NewCard(rows[i], actions[i]))
 		}
 	}
 	p.rowOrder = order
@@ -207,7 +217,8 @@ func (p *panel) buildActivity() fyne.CanvasObject {
 }
 
 func (p *panel) buildQueue(count int) fyne.CanvasObject {
-	s, v := p.screen, p.screen.floor.View()
+	s := p.screen
+	v := p.screen.floor.View()
 	heading := widget.CardData{Title: i18n.T("floor.waiting", v.QueueLength), Compact: true, ShowChevron: true}
 	rows := []fyne.CanvasObject{widget.NewCard(heading, s.closingSheet(s.openQueue))}
 	for i, w := range v.Queue[:count] {
@@ -219,7 +230,8 @@ func (p *panel) buildQueue(count int) fyne.CanvasObject {
 		data := widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(i + 1)}, Title: w.Name, Subtitle: display.Truncate(detail, maxDetailRunes), Compact: true}
 		row := widget.Row(0, 0, widget.NewCard(data, s.closingSheet(func() { s.floor.OpenWaitingSpeaker(w.ID, w.Kind) })))
 		call := chair.Step{Kind: chair.StepCallSpeaker, Item: v.Item, Person: w.ID, Enabled: w.ID != v.Speaker.ID}
-		if p.callButtons[i].set(call, i18n.T("chair.call_short")); !call.Is(s.view.NextStep) || !s.hasSidePanel() {
+		p.callButtons[i].set(call, i18n.T("chair.call_short"))
+		if !call.Is(s.view.NextStep) || !s.hasSidePanel() {
 			row.Add(p.callButtons[i].button)
 		}
 		rows = append(rows, row)

@@ -51,8 +51,10 @@ func (c *floorSection) QuestionBeingAnswered() (origin, text string) {
 			askers = append(askers, q.Asker.Name)
 		}
 		origin, text = questionOrigin(q), q.Text
-		if texts = append(texts, q.Asker.Name+": "+questionPreviewText(q.Text)); len(texts) > 1 {
-			origin, text = i18n.T("question.from_to", strings.Join(askers, ", "), q.Addressee.Name), strings.Join(texts, "\n")
+		texts = append(texts, q.Asker.Name+": "+questionPreviewText(q.Text))
+		if len(texts) > 1 {
+			origin = i18n.T("question.from_to", strings.Join(askers, ", "), q.Addressee.Name)
+			text = strings.Join(texts, "\n")
 		}
 	}
 	return origin, text

@@ -73,7 +73,8 @@ func New(sh *shell.Shell, services Services, links Links, meetingID string) *Scr
 // Refresh implements readerscreen.Console. It rebuilds only the parts that have changed.
 func (s *Screen) Refresh() bool {
 	before := s.view
-	s.view, s.announcements = s.services.Chair.ConsoleView(s.meetingID), s.services.Announcements.Announcements(s.meetingID)
+	s.view = s.services.Chair.ConsoleView(s.meetingID)
+	s.announcements = s.services.Announcements.Announcements(s.meetingID)
 	s.announceIfCounted()
 	s.floor.Refresh()
 	s.votes.Refresh()
@@ -119,7 +120,8 @@ func (s *Screen) Placeholder() fyne.CanvasObject { return s.placeholder.Object()
 
 // Close implements readerscreen.Console.
 func (s *Screen) Close() {
-	if s.votes.Close(); !s.shell.IsClosed() {
+	s.votes.Close()
+	if !s.shell.IsClosed() {
 		s.hideSheet()
 	}
 }

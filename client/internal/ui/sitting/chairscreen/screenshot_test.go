@@ -21,9 +21,13 @@ import (
 // showConsole opens the reader with a console on r, which also records the use of the links.
 func showConsole(t *testing.T, r *fakeConsoleServices, o theme.Options, size fyne.Size) (*Screen, fyne.Canvas) {
 	t.Helper()
-	f, options := screentest.SignedInFake(), screentest.VietnameseOptions(cmp.Or(o.Scale, 1))
-	options.Preferences.Mode, options.Preferences.Language = o.Mode, i18n.CurrentLanguage()
-	if f.ReaderView.Waiting, f.AnnouncementRows = r.view.Waiting, r.announcements; r.view.CurrentItem == "" {
+	f := screentest.SignedInFake()
+	options := screentest.VietnameseOptions(cmp.Or(o.Scale, 1))
+	options.Preferences.Mode = o.Mode
+	options.Preferences.Language = i18n.CurrentLanguage()
+	f.ReaderView.Waiting = r.view.Waiting
+	f.AnnouncementRows = r.announcements
+	if r.view.CurrentItem == "" {
 		f.ReaderView = reader.View{}
 	}
 	h := screentest.New(t, f, options, size)
@@ -44,7 +48,9 @@ func runNextStep(s *Screen) { s.runStep(s.view.NextStep) }
 // The golden images in testdata have been reviewed by a person.
 func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	tablet, upright, phone := fyne.NewSize(1280, 800), fyne.NewSize(800, 1280), fyne.NewSize(360, 640)
+	tablet := fyne.NewSize(1280, 800)
+	upright := fyne.NewSize(800, 1280)
+	phone := fyne.NewSize(360, 640)
 	light := theme.Options{Mode: theme.Light}
 	for _, p := range []struct {
 		name     string

@@ -19,7 +19,8 @@ func containsText(c fyne.Canvas, text string) bool {
 // also says what the people with access to the item see on their devices.
 func TestPanelExplainsHiddenProjectorContent(t *testing.T) {
 	v := viewOfMeetingInProgress()
-	v.Items[1].Restricted, v.HiddenFromProjector = true, true
+	v.Items[1].Restricted = true
+	v.HiddenFromProjector = true
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		s.pickProjectorMode()
 		what := i18n.T("agenda.presenting_what", "Tờ trình 12/TTr-STC", 4, 27)
@@ -35,7 +36,8 @@ func TestPanelExplainsHiddenProjectorContent(t *testing.T) {
 // While a command waits for the server's reply, the button shows a waiting state and does not send the command again.
 func TestPendingStepIsNotRepeated(t *testing.T) {
 	v := viewOfMeetingInProgress()
-	v.NextStep.AwaitingServerAnswer, v.NextStep.Enabled = true, false
+	v.NextStep.AwaitingServerAnswer = true
+	v.NextStep.Enabled = false
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, _ *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("chair.under_way"))
 		if len(r.recordedCommands) > 0 {
@@ -47,12 +49,15 @@ func TestPendingStepIsNotRepeated(t *testing.T) {
 func TestChairPresentsAndWritesInTheConsole(t *testing.T) {
 	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		f := r.harness.Fake
-		f.ReaderView.CanTakePresenterRole, f.ReaderView.UserPresentedInCurrentItem, f.ReaderView.CanReturnAllToPresenter = true, true, true
+		f.ReaderView.CanTakePresenterRole = true
+		f.ReaderView.UserPresentedInCurrentItem = true
+		f.ReaderView.CanReturnAllToPresenter = true
 		s.shell.Update()
 		for _, key := range []string{"presenter.take_back", "presenter.bring_back"} {
 			f.RecordedCommands = nil
 			pressButton(t, c, i18n.T("reader.presenting"))
-			if pressButton(t, c, i18n.T(key)); len(f.RecordedCommands) != 1 {
+			pressButton(t, c, i18n.T(key))
+			if len(f.RecordedCommands) != 1 {
 				t.Errorf("%s: %q", key, f.RecordedCommands)
 			}
 		}

@@ -42,7 +42,8 @@ func TestClosingAVoteNamesWhoIsDisconnected(t *testing.T) {
 			t.Error("the chair ends a vote without its figures")
 		}
 		r.votes.Votes[0].NotYetVoted = nil
-		if s.Refresh(); !containsText(c, i18n.T("vote.chair.all_voted")) {
+		s.Refresh()
+		if !containsText(c, i18n.T("vote.chair.all_voted")) {
 			t.Error("the question still waits for ballots that have arrived")
 		}
 	})

@@ -35,8 +35,13 @@ func busySitting() *fakeConsoleServices {
 	r := &fakeConsoleServices{view: viewWithGuests(), scripts: map[meeting.ItemID]string{"i2": "Mời Sở Tài chính trình bày trong 10 phút."},
 		announcements: []requests.Announcement{{ID: "n", SenderName: "Đặng Thị Hòa", Text: "Khách đã đến.", Private: true}}}
 	v := &r.view
-	v.Items[1].Title, v.Waiting, v.DraftConclusions, v.Stage = longTitle, screentest.SampleWaiting(), []meeting.ItemID{"i1"}, chair.StageDiscussion
-	v.Waiting.RequestsToSpeak, v.Waiting.Guests, v.Alternative = 20, 4, v.NextStep
+	v.Items[1].Title = longTitle
+	v.Waiting = screentest.SampleWaiting()
+	v.DraftConclusions = []meeting.ItemID{"i1"}
+	v.Stage = chair.StageDiscussion
+	v.Waiting.RequestsToSpeak = 20
+	v.Waiting.Guests = 4
+	v.Alternative = v.NextStep
 	v.NextStep = chair.Step{Kind: chair.StepCallSpeaker, LabelTranslationKey: "floor.invite_short", Item: "i2", Person: "0", Enabled: true}
 	r.floor = speakers.SpeakerQueueView{Item: "i2", QueueLength: 20, CanGiveFloor: true, CanAddSpeakers: true, Speaker: speakers.Speaker{
 		PersonRow: device.PersonRow{ID: "khoat", Name: "Lê Bá Khoát"}, SpeechClock: screentest.SpeechWith(200 * time.Second)}}
@@ -59,7 +64,8 @@ func TestWhateverWaitsIsVisibleWithoutScrolling(t *testing.T) {
 	for _, size := range uitest.ReferenceSizes {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			s, c := showConsole(t, busySitting(), theme.Options{Mode: theme.Light}, size)
-			if uitest.AssertAccessible(t, c); !s.hasSidePanel() {
+			uitest.AssertAccessible(t, c)
+			if !s.hasSidePanel() {
 				screentest.AssertWaitingIsVisible(t, c)
 				test.Tap(findAll[*WaitingBar](c)[0])
 			}
@@ -82,7 +88,8 @@ func TestEachRowOpensItsDetails(t *testing.T) {
 		t.Run(row, func(t *testing.T) {
 			s, c := showConsole(t, busySitting(), theme.Options{}, screentest.PhoneSize)
 			s.panel.openSheet()
-			if openCard(t, c, row); !isTextInView(c, detail) {
+			openCard(t, c, row)
+			if !isTextInView(c, detail) {
 				t.Errorf("%q is not in view", detail)
 			}
 		})
@@ -95,17 +102,23 @@ func TestLiveUpdatesLeaveThePageAndTheBigButtonInPlace(t *testing.T) {
 			r := busySitting()
 			s, c := showConsole(t, r, theme.Options{}, size)
 			layout := func() []any {
-				big, page := s.footer.next.button, screentest.FindAll[*pageview.PageView](r.harness)[0]
+				big := s.footer.next.button
+				page := screentest.FindAll[*pageview.PageView](r.harness)[0]
 				return []any{r.harness.LastDrawnObject(), page.Size(), big.Size(), fyne.CurrentApp().Driver().AbsolutePositionForObject(big)}
 			}
 			s.shell.Update() // the first draw has chosen the zoom
-			before, controls := layout(), findAll[fyne.Widget](c)
+			before := layout()
+			controls := findAll[fyne.Widget](c)
 			r.floor.Speaker.SpeechClock = screentest.SpeechWith(199 * time.Second)
-			if s.shell.Update(); !isTextInView(c, "3:19") || !slices.Equal(controls, findAll[fyne.Widget](c)) {
+			s.shell.Update()
+			if !isTextInView(c, "3:19") || !slices.Equal(controls, findAll[fyne.Widget](c)) {
 				t.Error("the clock is not updated in place")
 			}
-			r.view, r.floor, r.announcements = viewOfMeetingInProgress(), speakers.SpeakerQueueView{}, nil
-			if s.shell.Update(); !slices.Equal(before, layout()) {
+			r.view = viewOfMeetingInProgress()
+			r.floor = speakers.SpeakerQueueView{}
+			r.announcements = nil
+			s.shell.Update()
+			if !slices.Equal(before, layout()) {
 				t.Errorf("the layout changes from %v to %v", before, layout())
 			}
 		})
@@ -123,11 +136,14 @@ func TestKeyboardCallsOnlyTheSpeakerWhoWasShown(t *testing.T) {
 		enter := func() { c.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn}) }
 		time.Sleep(widget.DoubleTapGuardDelay)
 		enter()
-		r.floor.Queue, r.view.NextStep.Person, r.view.Alternative = r.floor.Queue[1:], "1", chair.Step{}
+		r.floor.Queue = r.floor.Queue[1:]
+		r.view.NextStep.Person = "1"
+		r.view.Alternative = chair.Step{}
 		s.shell.Update()
 		enter()
 		time.Sleep(widget.DoubleTapGuardDelay)
-		if enter(); !slices.Equal(r.recordedCommands, []string{"call 0", "call 1"}) {
+		enter()
+		if !slices.Equal(r.recordedCommands, []string{"call 0", "call 1"}) {
 			t.Errorf("commands: %q", r.recordedCommands)
 		}
 	})
@@ -173,7 +189,8 @@ func TestUndoIsOfferedOnlyWhileItIsPossible(t *testing.T) {
 	for _, undoable := range []chair.ConsoleView{viewAfterOpeningMeeting(), viewAfterMovingToNextItem()} {
 		for i, view := range []chair.ConsoleView{undoable, viewOfMeetingInProgress()} {
 			r.view = view
-			if s.shell.Update(); isTextInView(c, i18n.T("chair.undo")) != (i == 0) {
+			s.shell.Update()
+			if isTextInView(c, i18n.T("chair.undo")) != (i == 0) {
 				t.Errorf("undo is offered = %t", i != 0)
 			}
 		}
@@ -182,7 +199,8 @@ func TestUndoIsOfferedOnlyWhileItIsPossible(t *testing.T) {
 
 func TestQueueNamesTheSpeakersUnit(t *testing.T) {
 	r := busySitting()
-	r.floor.Queue[0].Position, r.floor.Queue[0].Unit = "Giám đốc", "Sở Y tế"
+	r.floor.Queue[0].Position = "Giám đốc"
+	r.floor.Queue[0].Unit = "Sở Y tế"
 	if _, c := showConsole(t, r, theme.Options{}, screentest.TabletSize); !isTextInView(c, "Giám đốc Sở Y tế") {
 		t.Error("the unit is missing")
 	}
@@ -190,7 +208,9 @@ func TestQueueNamesTheSpeakersUnit(t *testing.T) {
 
 func TestAttendanceIsGreenWithAQuorum(t *testing.T) {
 	r := busySitting()
-	r.view.Quorum.Present, r.view.Quorum.Members, r.view.Quorum.Needed = 13, 19, 13
+	r.view.Quorum.Present = 13
+	r.view.Quorum.Members = 19
+	r.view.Quorum.Needed = 13
 	_, c := showConsole(t, r, theme.Options{}, screentest.TabletSize)
 	want := widget.NewChip(i18n.T("chair.present", 13, 19), widget.ChipPositive).WithIcon(icons.Users)
 	if !slices.ContainsFunc(findAll[*widget.Chip](c), want.HasSameAppearance) {
@@ -205,8 +225,10 @@ func TestLosingTheConnectionDoesNotMoveTheAttendanceButton(t *testing.T) {
 			return all[slices.IndexFunc(all, func(e uitest.Element) bool { return e.Text == "17/19 có mặt" })]
 		}
 		before := attendance()
-		r.view.Status.ConnState, r.harness.Fake.ReaderView.Status.ConnState = session.ConnOffline, session.ConnOffline
-		if s.shell.Update(); attendance() != before || !showsTextContaining(c, i18n.T("state.offline_short")) {
+		r.view.Status.ConnState = session.ConnOffline
+		r.harness.Fake.ReaderView.Status.ConnState = session.ConnOffline
+		s.shell.Update()
+		if attendance() != before || !showsTextContaining(c, i18n.T("state.offline_short")) {
 			t.Errorf("it moved from %v to %v, or the console does not say that it is offline", before, attendance())
 		}
 	})
@@ -217,8 +239,12 @@ func TestArrivalsMoveNoRow(t *testing.T) {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			r := busySitting()
 			queue := r.floor.Queue
-			r.floor.Queue, r.announcements, r.votes = queue[:1], nil, votes.VoteListView{}
-			r.view.Waiting.Questions, r.view.Waiting.Guests, r.view.PresenterRequests = 0, 0, nil
+			r.floor.Queue = queue[:1]
+			r.announcements = nil
+			r.votes = votes.VoteListView{}
+			r.view.Waiting.Questions = 0
+			r.view.Waiting.Guests = 0
+			r.view.PresenterRequests = nil
 			s, c := showConsole(t, r, theme.Options{}, size)
 			if !s.hasSidePanel() {
 				s.panel.openSheet()
@@ -230,7 +256,8 @@ func TestArrivalsMoveNoRow(t *testing.T) {
 				return out
 			}
 			before := rows()
-			r.floor.Queue, r.view.Waiting.Questions = queue[:2], 1
+			r.floor.Queue = queue[:2]
+			r.view.Waiting.Questions = 1
 			s.shell.Update()
 			after := rows()
 			if len(after) != len(before)+2 || slices.ContainsFunc(before, func(row string) bool { return !slices.Contains(after, row) }) {
@@ -242,7 +269,8 @@ func TestArrivalsMoveNoRow(t *testing.T) {
 
 func TestConsoleShowsTheQuestionThatIsBeingAnswered(t *testing.T) {
 	r := busySitting()
-	r.questions.Rows[0].BeingAnswered, r.questions.Rows[0].Text = true, "Bao giờ hoàn thành?"
+	r.questions.Rows[0].BeingAnswered = true
+	r.questions.Rows[0].Text = "Bao giờ hoàn thành?"
 	s, _ := showConsole(t, r, theme.Options{Mode: theme.Light}, screentest.TabletSize)
 	if _, title, _ := s.placeholderContent(); title != r.questions.Rows[0].Text {
 		t.Errorf("the page area says %q", title)
@@ -254,9 +282,11 @@ func TestConsoleShowsTheQuestionThatIsBeingAnswered(t *testing.T) {
 
 func TestConsoleShowsAllQuestionsThatAreAnsweredTogether(t *testing.T) {
 	r := busySitting()
-	r.questions.Rows[0].BeingAnswered, r.questions.Rows[0].Text = true, "Bao giờ?"
+	r.questions.Rows[0].BeingAnswered = true
+	r.questions.Rows[0].Text = "Bao giờ?"
 	second := r.questions.Rows[0]
-	second.ID, second.Text = "second", "Ở đâu?"
+	second.ID = "second"
+	second.Text = "Ở đâu?"
 	r.questions.Rows = append(r.questions.Rows, second)
 	s, _ := showConsole(t, r, theme.Options{Mode: theme.Light}, screentest.TabletSize)
 	if _, title, _ := s.placeholderContent(); !strings.Contains(title, "Bao giờ?") || !strings.Contains(title, "Ở đâu?") {

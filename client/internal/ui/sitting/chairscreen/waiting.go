@@ -23,7 +23,9 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 			actions = append(actions, s.closingSheet(action))
 		}
 	}
-	v, w, vote := s.view, s.view.Waiting, s.voteStatus()
+	v := s.view
+	w := s.view.Waiting
+	vote := s.voteStatus()
 	add(len(v.DraftConclusions) > 0, true, icons.FilePenLine, s.draftsLabel(), s.openDraftConclusions)
 	add(w.Questions > 0, true, icons.MessageSquareText, i18n.T("question.waiting", w.Questions), s.openQuestions)
 	if _, text := s.floor.QuestionBeingAnswered(); text != "" && w.Questions > 0 && v.Presenting.DocumentTitle != "" {
@@ -47,7 +49,8 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	if vote.Text != "" && (vote.HasObstacle || v.NextStep.FollowsVoteQuestion() || vote.HasResult && w.RequestsToSpeak == 0 || v.NextStep.Kind == chair.StepAnnounceResult) {
 		const maxRunes = 200 // about seven lines
 		row := &rows[len(rows)-1]
-		row.Title, row.ShowChevron = display.Truncate(row.Title, maxRunes), false // the chair reads it aloud, so it is not clamped
+		row.Title = display.Truncate(row.Title, maxRunes)
+		row.ShowChevron = false // the chair reads it aloud, so it is not clamped
 		row.Subtitle = vote.Figures
 	}
 	if vote.Text != "" && !vote.HasObstacle && v.NextStep.Kind == chair.StepEnterTally {

@@ -69,7 +69,8 @@ func TestEveryWayOfLeavingAnItemAsksOnce(t *testing.T) {
 func TestScriptIsWrittenOnTheItemPageAndShownWhileTheItemRuns(t *testing.T) {
 	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		const script = "Mời Sở Tài chính trình bày trong 10 phút."
-		r.scripts, r.err = map[meeting.ItemID]string{}, device.NewError("bad_state")
+		r.scripts = map[meeting.ItemID]string{}
+		r.err = device.NewError("bad_state")
 		s.openItem("i2")
 		pressButton(t, c, i18n.T("script.write"))
 		findAll[*input.TextField](c)[0].SetText(script)
@@ -89,7 +90,9 @@ func TestScriptIsWrittenOnTheItemPageAndShownWhileTheItemRuns(t *testing.T) {
 
 func TestQuestionStillWaitsWhenNoItemRuns(t *testing.T) {
 	v := viewOfMeetingInProgress()
-	v.CurrentItem, v.Items[1].IsCurrent, v.Items[1].State = "", false, meeting.Done
+	v.CurrentItem = ""
+	v.Items[1].IsCurrent = false
+	v.Items[1].State = meeting.Done
 	v.Waiting = agenda.WaitingForChair{Meeting: "m", QuestionsElsewhere: 1, QuestionItem: "i2"}
 	runWithConsole(t, v, func(t *testing.T, _ *fakeConsoleServices, _ *Screen, on fyne.Canvas) {
 		if !showsTextContaining(on, i18n.T("chair.reopen_for_questions", 2)) {
@@ -106,13 +109,15 @@ func TestQuestionStillWaitsWhenNoItemRuns(t *testing.T) {
 
 func TestChairIsLedBackToACountedVote(t *testing.T) {
 	v := viewOfMeetingInProgress()
-	v.Items[0].State, v.Waiting = meeting.Suspended, agenda.WaitingForChair{Meeting: "m", CountedItem: v.Items[0].ID, IsTallied: true}
+	v.Waiting = agenda.WaitingForChair{Meeting: "m", CountedItem: v.Items[0].ID, IsTallied: true}
+	v.Items[0].State = meeting.Suspended
 	runWithConsole(t, v, func(t *testing.T, f *fakeConsoleServices, s *Screen, on fyne.Canvas) {
 		if !showsTextContaining(on, i18n.T("chair.counted_item", v.Items[0].Number)) {
 			t.Error("the chair is not told of the counts")
 		}
 		s.itemAction("", v.Items[0], false, meeting.Running)()
-		if want := withUndo(meeting.SetItemState{Item: v.Items[0].ID, To: meeting.Running, Previous: meeting.Suspended}); !slices.Contains(f.recordedCommands, want) {
+		want := withUndo(meeting.SetItemState{Item: v.Items[0].ID, To: meeting.Running, Previous: meeting.Suspended})
+		if !slices.Contains(f.recordedCommands, want) {
 			t.Errorf("calls = %q", f.recordedCommands)
 		}
 	})
@@ -120,7 +125,8 @@ func TestChairIsLedBackToACountedVote(t *testing.T) {
 
 func TestEndingTheSittingEndsADecidedItem(t *testing.T) {
 	v := viewOfMeetingInProgress()
-	v.IsItemSettled, v.Waiting = true, agenda.WaitingForChair{Meeting: "m"}
+	v.IsItemSettled = true
+	v.Waiting = agenda.WaitingForChair{Meeting: "m"}
 	runWithConsole(t, v, func(t *testing.T, f *fakeConsoleServices, s *Screen, on fyne.Canvas) {
 		s.confirmEndSitting()
 		pressButton(t, on, i18n.T("chair.end_sitting"))

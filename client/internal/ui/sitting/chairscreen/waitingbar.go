@@ -59,7 +59,8 @@ func WaitingEntries(w agenda.WaitingForChair, announcements int) (out []WaitingE
 	}
 	add(RequestsToSpeak, icons.Hand, "waiting.hands", strconv.Itoa(w.RequestsToSpeak))
 	if w.PointsOfOrder > 0 {
-		out[0].icon, out[0].labels[withNames] = icons.TriangleAlert, i18n.JoinWithDots(out[0].Label(), i18n.T("waiting.order", w.NextSpeaker))
+		out[0].labels[withNames] = i18n.JoinWithDots(out[0].Label(), i18n.T("waiting.order", w.NextSpeaker))
+		out[0].icon = icons.TriangleAlert
 	} else if w.RequestsToSpeak > 0 {
 		out[0].labels[withNames] = i18n.JoinWithDots(out[0].Label(), w.NextSpeaker)
 	}
@@ -134,13 +135,16 @@ func (b *WaitingBar) arrange(d detail, lines int) (cells []cell, width float32) 
 	if d == countsOnly {
 		gap = theme.Scaled(tightGap)
 	}
-	perLine, x := (len(b.entries)+lines-1)/lines, float32(0)
+	perLine := (len(b.entries) + lines - 1) / lines
+	x := float32(0)
 	for i, e := range b.entries {
 		if i%perLine == 0 {
 			x = theme.Scaled(padding)
 		}
 		c := cell{i / perLine, x, theme.Scaled(iconSide+iconGap) + labelStyles[d].Measure(e.labels[d]).Width + 1}
-		cells, x, width = append(cells, c), x+c.width+gap, max(width, x+c.width+theme.Scaled(padding))
+		cells = append(cells, c)
+		width = max(width, x+c.width+theme.Scaled(padding))
+		x = x + c.width + gap
 	}
 	return cells, max(width, theme.ControlSize())
 }
@@ -150,7 +154,8 @@ func (b *WaitingBar) fit(width float32) (d detail, cells []cell) {
 	for d = withNames; d <= countsOnly; d++ {
 		for lines := 1; lines <= 2; lines++ {
 			var needed float32
-			if cells, needed = b.arrange(d, lines); needed <= width+0.5 {
+			cells, needed = b.arrange(d, lines)
+			if needed <= width+0.5 {
 				return d, cells
 			}
 		}
@@ -166,19 +171,23 @@ func (b *WaitingBar) lineTop(cells []cell, line int) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (b *WaitingBar) CreateRenderer() fyne.WidgetRenderer {
-	background, ring := render.NewRect(), render.NewRect()
+	background := render.NewRect()
+	ring := render.NewRect()
 	objects := []fyne.CanvasObject{ring, background}
 	var marks []*widget.Icon
 	var labels []*widget.Text
 	for i, e := range b.entries {
-		marks, labels = append(marks, widget.NewIcon(e.icon, theme.NoticeColor, iconSide)), append(labels, widget.NewText("", labelStyles[withNames]))
+		marks = append(marks, widget.NewIcon(e.icon, theme.NoticeColor, iconSide))
+		labels = append(labels, widget.NewText("", labelStyles[withNames]))
 		objects = append(objects, marks[i], labels[i])
 	}
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		widget.PlaceFocusRing(ring, size)
 		d, cells := b.fit(size.Width)
-		side, indent, line := theme.Scaled(iconSide), theme.Scaled(iconSide+iconGap), theme.Scaled(lineHeight)
+		side := theme.Scaled(iconSide)
+		indent := theme.Scaled(iconSide + iconGap)
+		line := theme.Scaled(lineHeight)
 		for i, c := range cells {
 			top := b.lineTop(cells, c.line)
 			labels[i].SetStyle(labelStyles[d])

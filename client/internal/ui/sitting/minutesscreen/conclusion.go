@@ -80,7 +80,9 @@ func (v *conclusionPage) Model() any {
 		v.revisedAt = time.Now()
 	}
 	m := v.conclusionView
-	m.Item.UsedTime, m.Item.ExceedsPlannedTime, m.Item.Documents = 0, false, nil
+	m.Item.UsedTime = 0
+	m.Item.ExceedsPlannedTime = false
+	m.Item.Documents = nil
 	v.tasks = v.TaskSection(v.meetingID, v.item, m.Item.Conclusion.Revision)
 	return conclusionModel{m, v.tasks.Model, v.hasDraft(), i18n.CurrentLanguage()}
 }
@@ -109,7 +111,8 @@ func (v *conclusionPage) Draw() fyne.CanvasObject {
 	// On a phone, the buttons scroll together with the text. A fixed footer would leave too little space for the text.
 	buttons := v.buttons()
 	if buttons != nil && v.Shell.IsPhoneWidth() {
-		objects, buttons = append(objects, widget.NewWrappingRow(theme.Gap, buttons...)), nil
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
+		buttons = nil
 	}
 	slices.Reverse(buttons) // the filled button is last
 	objects = append(objects, v.tasks.Draw()...)
@@ -175,9 +178,11 @@ func (v *conclusionPage) buttons() []fyne.CanvasObject {
 		add(key, icons.Pencil, v.openEditor)
 	}
 	if v.conclusionView.CanShowOnProjector {
-		key, show := "conclusion.show", meeting.ProjectorConclusion
+		key := "conclusion.show"
+		show := meeting.ProjectorConclusion
 		if v.conclusionView.ShownOnProjector {
-			key, show = "conclusion.hide", meeting.ProjectorAuto
+			key = "conclusion.hide"
+			show = meeting.ProjectorAuto
 		}
 		add(key, icons.Presentation, func() {
 			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.SetProjectorView{Show: show}))

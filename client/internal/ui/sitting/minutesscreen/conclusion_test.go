@@ -61,7 +61,8 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	if s.TopView() != shell.View(page) || len(f.TextsByName) == 0 {
 		t.Error("the text is lost after a refusal")
 	}
-	f.CommandErr, f.RecordedCommands = nil, nil
+	f.CommandErr = nil
+	f.RecordedCommands = nil
 	s.Tap(i18n.T("conclusion.record"))
 	s.ExpectCommands(meeting.RecordConclusion{Item: "i2", Text: want})
 	if len(f.TextsByName) != 0 || !s.ShowsText(i18n.T("conclusion.open")) {
@@ -71,7 +72,9 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 
 func TestChairShowsConclusionOnProjectorAndApprovesIt(t *testing.T) {
 	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
-	f.ConclusionView.CanWrite, f.ConclusionView.CanApprove, f.ConclusionView.CanShowOnProjector = false, true, true
+	f.ConclusionView.CanWrite = false
+	f.ConclusionView.CanApprove = true
+	f.ConclusionView.CanShowOnProjector = true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	screensUnderTest(s).OpenConclusion("m", "i2")
 	s.Tap(i18n.T("conclusion.show"))
@@ -87,7 +90,8 @@ func TestChairShowsConclusionOnProjectorAndApprovesIt(t *testing.T) {
 // Everybody who can see an item can read its conclusion.
 func TestDelegatesReadTheConclusion(t *testing.T) {
 	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
-	f.MeetingView.IsSecretary, f.ConclusionView.CanWrite = false, false
+	f.MeetingView.IsSecretary = false
+	f.ConclusionView.CanWrite = false
 	f.MeetingView.Items[1] = f.ConclusionView.Item
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
@@ -105,12 +109,15 @@ func TestConclusionScreenshots(t *testing.T) {
 	dark := shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Dark, Scale: 1}, PickFiles: screentest.StubPickFiles, Consoles: screentest.StubConsoles}
 	approved := func(f *screentest.Fake) {
 		is := &f.ConclusionView.Item.Conclusion
-		is.ApprovedAt, is.ApprovedBy, is.IsCorrection = screentest.SampleMeetingTime.Add(4*time.Minute), "Nguyễn Văn Minh", true
+		is.ApprovedAt = screentest.SampleMeetingTime.Add(4 * time.Minute)
+		is.ApprovedBy = "Nguyễn Văn Minh"
+		is.IsCorrection = true
 		f.ConclusionView.CanWrite = false
 		f.ConclusionView.EarlierRevisions = []agenda.Conclusion{{Revision: 1, Text: "Thống nhất nội dung Tờ trình 112.", AuthorName: "Đỗ Thị Lan", At: screentest.SampleMeetingTime.Add(-time.Hour)}}
 	}
 	chairs := func(f *screentest.Fake) {
-		f.ConclusionView.CanApprove, f.ConclusionView.CanShowOnProjector = true, true
+		f.ConclusionView.CanApprove = true
+		f.ConclusionView.CanShowOnProjector = true
 	}
 	for name, c := range map[string]struct {
 		size  fyne.Size

@@ -100,9 +100,11 @@ func (v *conclusionEditor) Draw() fyne.CanvasObject {
 	}
 	title := widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.conclusionView.Item.Number), display.ItemTitle(v.conclusionView.Item)), widget.StyleSecondary)
 	save := widget.NewButton(i18n.T("conclusion.record"), widget.ButtonFilled, v.save).WithIcon(icons.Check)
-	objects, foot := []fyne.CanvasObject{title, v.conflictBanner.Object(), v.Field}, []fyne.CanvasObject{save}
+	objects := []fyne.CanvasObject{title, v.conflictBanner.Object(), v.Field}
+	foot := []fyne.CanvasObject{save}
 	if v.Shell.IsTinyWidth() { // a footer would leave no space for the text
-		objects, foot = []fyne.CanvasObject{v.conflictBanner.Object(), v.Field, save}, nil
+		objects = []fyne.CanvasObject{v.conflictBanner.Object(), v.Field, save}
+		foot = nil
 	}
 	b := pane.FillScrollWithColumn(v.scroll, pane.LongTextWidth, append(objects, v.insertableTexts.Object())...)
 	return v.Shell.ActionPage(widget.PageHeader{Title: v.Title(), Actions: foot}, b)

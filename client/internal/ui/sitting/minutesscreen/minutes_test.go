@@ -25,7 +25,8 @@ import (
 func openTab(s *screentest.Harness) (out *tab) {
 	area := screentest.ScreensOf[*agendascreen.Area](s)
 	create := area.NewDeskTab[agendascreen.TabProceedings]
-	area.NewDesk, area.NewDeskTab[agendascreen.TabProceedings] = screentest.NewEmptyDesk, func(id string, show func()) pane.Tab {
+	area.NewDesk = screentest.NewEmptyDesk
+	area.NewDeskTab[agendascreen.TabProceedings] = func(id string, show func()) pane.Tab {
 		out = create(id, show).(*tab)
 		return out
 	}
@@ -110,12 +111,15 @@ func TestNothingMovesUnderTheTypistWhenTheSittingMovesOn(t *testing.T) {
 	f := fakeSitting()
 	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
 	v := openTab(s)
-	form, positionOf := v.conclusion, fyne.CurrentApp().Driver().AbsolutePositionForObject
-	noteAt, conclusionAt := positionOf(v.newNoteField), positionOf(form.Field)
+	form := v.conclusion
+	positionOf := fyne.CurrentApp().Driver().AbsolutePositionForObject
+	noteAt := positionOf(v.newNoteField)
+	conclusionAt := positionOf(form.Field)
 	s.Window.Canvas().Focus(form.Field.Focusable())
 	s.TypeText("Thống nhất")
 	f.MinutesView.Target = minutes.ItemForNotes{ID: "i1", Number: "1", Title: screentest.LongTitle}
-	f.MinutesView.Speaker, f.AttendanceView.Quorum.Present = screentest.LongName, 1
+	f.MinutesView.Speaker = screentest.LongName
+	f.AttendanceView.Quorum.Present = 1
 	f.ConclusionView.Item.Conclusion = agenda.Conclusion{Revision: 1, Text: "Của người khác"}
 	s.Update()
 	s.TypeText(".")
@@ -163,7 +167,8 @@ func TestRollCallIsTakenBesideTheNotes(t *testing.T) {
 
 func TestOnlyASecretaryGetsTheNotes(t *testing.T) {
 	f := fakeSitting()
-	f.MeetingView.IsSecretary, f.MeetingView.IsChair = false, true
+	f.MeetingView.IsSecretary = false
+	f.MeetingView.IsChair = true
 	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
 	if openTab(s) != nil || s.ShowsText(f.MinutesView.Rows[0].Text) {
 		t.Error("the chair has the secretary's tab")
@@ -195,12 +200,14 @@ func TestSavedConclusionFollowsTheSittingAndUnsavedTextIsMarked(t *testing.T) {
 	v := openTab(s)
 	s.Window.Canvas().Focus(v.conclusion.Field.Focusable())
 	f.MinutesView.Target = minutes.ItemForNotes{ID: "i1", Number: "1"}
-	if s.Update(); v.conclusion.item != "i1" || v.Reminder() != "" {
+	s.Update()
+	if v.conclusion.item != "i1" || v.Reminder() != "" {
 		t.Fatalf("the form stays at %s, with the reminder %q", v.conclusion.item, v.Reminder())
 	}
 	s.Window.Canvas().Focus(v.conclusion.Field.Focusable())
 	s.TypeText("Thêm")
-	if s.RunQueuedWork(); v.Reminder() == "" || !s.ShowsText(v.Reminder()) || s.ShowsText(i18n.T("conclusion.approved")) {
+	s.RunQueuedWork()
+	if v.Reminder() == "" || !s.ShowsText(v.Reminder()) || s.ShowsText(i18n.T("conclusion.approved")) {
 		t.Error("unsaved text is not marked, or is shown as approved")
 	}
 }
@@ -211,7 +218,8 @@ func TestTabShowsWhatWasTypedInTheEditor(t *testing.T) {
 	v.conclusion.Field.SetText("Nửa đầu")
 	(&conclusionPage{Area: v.Area, meetingID: v.meetingID, item: v.conclusion.item}).openEditor()
 	s.TypeText(", nửa sau")
-	if s.Pop(); v.conclusion.Field.Text() != "Nửa đầu, nửa sau" {
+	s.Pop()
+	if v.conclusion.Field.Text() != "Nửa đầu, nửa sau" {
 		t.Errorf("the tab shows %q", v.conclusion.Field.Text())
 	}
 }
@@ -221,7 +229,8 @@ func TestSecretarySeesTheQuestionThatIsBeingAnswered(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	openTab(s)
 	f.MinutesView.Questions = []agenda.Question{{AskerName: "Lê Thu Hà", Text: "Bao giờ hoàn thành?"}}
-	if s.Update(); !s.ShowsText("Bao giờ hoàn thành?") {
+	s.Update()
+	if !s.ShowsText("Bao giờ hoàn thành?") {
 		t.Error("the question is not shown")
 	}
 }

@@ -40,7 +40,8 @@ func (v *tab) buildNotes() fyne.CanvasObject {
 // refreshNotes updates the list and the speaker that the next note will refer to, but never the field.
 func (v *tab) refreshNotes() {
 	if v.newNoteField == nil || v.language != i18n.CurrentLanguage() {
-		v.language, v.newNoteField = i18n.CurrentLanguage(), input.NewTextField("", i18n.T("notes.hint"))
+		v.language = i18n.CurrentLanguage()
+		v.newNoteField = input.NewTextField("", i18n.T("notes.hint"))
 		v.draft = pane.NewDraft(v.Shell.Drafts, "noting/"+v.meetingID, v.newNoteField)
 		v.newNoteField.OnChanged = func(text string) { v.Minutes.UpdateNoteDraft(v.meetingID, v.selectedItem, text) }
 		v.newNoteField.OnSubmitted = func(string) { v.addNote() }
@@ -116,7 +117,9 @@ func (v *tab) buildNoteList() fyne.CanvasObject {
 }
 
 func (v *tab) noteRow(r minutes.NoteRow) fyne.CanvasObject {
-	number, by, edited := "", "", ""
+	number := ""
+	by := ""
+	edited := ""
 	if r.ItemNumber != "" && v.selectedItem == "" {
 		number = i18n.T("agenda.item", r.ItemNumber)
 	}

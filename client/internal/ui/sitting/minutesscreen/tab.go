@@ -60,7 +60,8 @@ type tab struct {
 
 // NewTab returns the secretary's tab for the proceedings of a meeting, which includes rollCall. It also has the method Reminder.
 func (a *Area) NewTab(meetingID string, rollCall pane.Tab) pane.Tab {
-	title, speaker := widget.StyleBody, widget.StyleSecondary
+	title := widget.StyleBody
+	speaker := widget.StyleSecondary
 	title.MaxLines, speaker.MaxLines = 1, 1
 	return &tab{Area: a, meetingID: meetingID, rollCall: rollCall, part: partNotes, maxListedNotes: notesPageSize,
 		root: pane.NewSpaceFillingComponent(), itemPicker: pane.NewComponent(), itemTitle: widget.NewText("", title),
@@ -132,10 +133,14 @@ func (v *tab) refreshItemPicker() {
 	}
 	v.itemPicker.RebuildIfChanged([]any{options, ids, v.selectedItem}, func() fyne.CanvasObject {
 		return input.NewDropDown("", options, slices.Index(ids, v.selectedItem), func(i int) {
-			v.selectedItem, v.maxListedNotes, v.conclusion = ids[i], notesPageSize, nil // its draft is kept
+			v.selectedItem = ids[i]
+			v.maxListedNotes = notesPageSize
+			v.conclusion = nil // its draft is kept
 
 			// A note that is being typed moves to the chosen item, but never out of a restricted one.
-			if from, text := v.notesView.Target, v.newNoteField.Text(); text != "" && ids[i] != "" && ids[i] != from.ID && !from.Restricted {
+			from := v.notesView.Target
+			text := v.newNoteField.Text()
+			if text != "" && ids[i] != "" && ids[i] != from.ID && !from.Restricted {
 				v.Minutes.UpdateNoteDraft(v.meetingID, ids[i], "")
 				v.Minutes.UpdateNoteDraft(v.meetingID, ids[i], text)
 			}

@@ -76,7 +76,8 @@ func (p *Page) agendaCard() fyne.CanvasObject {
 		return p.messageCard("", v.Title, "")
 	}
 	return p.cardFrame(v.Title, func(size int) fyne.CanvasObject {
-		first, rest := v.Items[0], v.Items[1:]
+		first := v.Items[0]
+		rest := v.Items[1:]
 		key := "projector.next_item"
 		if first.IsCurrent {
 			key = "agenda.running"
@@ -208,7 +209,8 @@ func (p *Page) qrCode() fyne.CanvasObject {
 		if err != nil {
 			return nil
 		}
-		p.joinURL, p.qrImage = link, img
+		p.joinURL = link
+		p.qrImage = img
 	}
 	picture := canvas.NewImageFromImage(p.qrImage)
 	picture.ScaleMode = canvas.ImageScalePixels
@@ -221,7 +223,10 @@ func (p *Page) qrCode() fyne.CanvasObject {
 func stripItemDetails(items []agenda.ItemRow) []agenda.ItemRow {
 	out := slices.Clone(items)
 	for i := range out {
-		out[i].UsedTime, out[i].ExceedsPlannedTime, out[i].Documents, out[i].Votes = 0, false, nil, nil
+		out[i].UsedTime = 0
+		out[i].ExceedsPlannedTime = false
+		out[i].Documents = nil
+		out[i].Votes = nil
 	}
 	return out
 }

@@ -17,7 +17,8 @@ const emblemSize = 72
 // withEmblem puts the office's emblem, if there is one, to the left of o.
 func (p *Page) withEmblem(o fyne.CanvasObject) fyne.CanvasObject {
 	if data := p.projectorView.Emblem; !bytes.Equal(data, p.emblemPNG) {
-		p.emblemPNG, p.emblemImage = data, nil
+		p.emblemPNG = data
+		p.emblemImage = nil
 		if img, err := png.Decode(bytes.NewReader(data)); err == nil { // the server has bounded its size
 			p.emblemImage = img
 		}

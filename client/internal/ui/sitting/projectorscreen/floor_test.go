@@ -28,8 +28,10 @@ import (
 )
 
 func showProjector(t *testing.T, size fyne.Size, change func(*chair.ProjectorView)) *screentest.Harness {
-	f, o := screentest.SignedInFake(), screentest.VietnameseOptions(1)
-	f.ProjectorView, o.ShowProjectorView = screentest.SampleProjector(), true
+	f := screentest.SignedInFake()
+	o := screentest.VietnameseOptions(1)
+	f.ProjectorView = screentest.SampleProjector()
+	o.ShowProjectorView = true
 	change(&f.ProjectorView)
 	s := screentest.New(t, f, o, size)
 	s.Update()
@@ -42,7 +44,9 @@ func isOnScreen(s *screentest.Harness, text string) bool {
 
 func TestNextSpeakerAndClockAreShown(t *testing.T) {
 	s := showProjector(t, fyne.NewSize(1280, 720), func(v *chair.ProjectorView) {
-		v.SpeakerName, v.NextSpeakerName, v.SpeakerClock = "Lê Thu Hà", "Phạm Thị Ngọc Ánh", new(screentest.SpeechWith(200*time.Second))
+		v.SpeakerName = "Lê Thu Hà"
+		v.NextSpeakerName = "Phạm Thị Ngọc Ánh"
+		v.SpeakerClock = new(screentest.SpeechWith(200 * time.Second))
 	})
 	s.AssertScreenshot("wall-next-speaker")
 	for _, mode := range []meeting.ProjectorView{meeting.ProjectorAuto, meeting.ProjectorAgenda} {
@@ -59,7 +63,9 @@ func TestNextSpeakerAndClockAreShown(t *testing.T) {
 func TestQuestionIsShownWhileItIsAnswered(t *testing.T) {
 	const text = "Tuyến đường liên xã đã chậm hai năm so với kế hoạch. Đề nghị cho biết nguyên nhân, trách nhiệm và thời hạn hoàn thành."
 	s := showProjector(t, fyne.NewSize(1280, 720), func(v *chair.ProjectorView) {
-		v.Page, v.SpeakerName, v.Questions = 0, "Lê Thu Hà", []agenda.Question{{AskerName: "Phạm Thị Ngọc Ánh", Text: text}}
+		v.Page = 0
+		v.SpeakerName = "Lê Thu Hà"
+		v.Questions = []agenda.Question{{AskerName: "Phạm Thị Ngọc Ánh", Text: text}}
 	})
 	s.AssertScreenshot("wall-question")
 }
@@ -74,7 +80,9 @@ func TestSeatingPlanNamesEverybodyWithoutATap(t *testing.T) {
 					IsSpeaking: i == 4, Person: device.PersonRow{ID: "p", Name: fmt.Sprintf("Nguyễn Thị Hương %02d", i+1)}})
 			}
 			s := showProjector(t, size, func(v *chair.ProjectorView) {
-				v.Mode, v.Seats, v.SpeakerName = meeting.ProjectorSeats, seats, seats.Seats[4].Person.Name
+				v.Mode = meeting.ProjectorSeats
+				v.Seats = seats
+				v.SpeakerName = seats.Seats[4].Person.Name
 			})
 			for _, seat := range seats.Seats {
 				if !isOnScreen(s, seat.Person.Name) {

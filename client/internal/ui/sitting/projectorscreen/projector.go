@@ -117,7 +117,9 @@ func (p *Page) Model() any {
 	m := p.projectorView
 	m.Now = m.Now.Truncate(time.Minute)
 	m.Viewport = nil
-	m.Item.UsedTime, m.Item.ExceedsPlannedTime, m.Item.Documents = 0, false, nil
+	m.Item.UsedTime = 0
+	m.Item.ExceedsPlannedTime = false
+	m.Item.Documents = nil
 	m.Items = stripItemDetails(m.Items)
 	m.Document.Progress = session.DownloadProgress{}
 	m.Status = agenda.Status{ConnState: m.Status.ConnState}
@@ -143,10 +145,13 @@ func (p *Page) followClocks() {
 func (p *Page) loadDocument() {
 	want := p.projectorView.DocumentHash
 	if rules := p.projectorView.Document.Handling; rules != p.documentRules || p.doc != nil && p.doc.IsWithheld() {
-		p.documentRules, p.doc, p.documentHash = rules, nil, ""
+		p.documentRules = rules
+		p.doc = nil
+		p.documentHash = ""
 	}
 	if want == "" {
-		p.doc, p.documentHash = nil, ""
+		p.doc = nil
+		p.documentHash = ""
 		return
 	}
 	if want == p.documentHash {
@@ -156,9 +161,11 @@ func (p *Page) loadDocument() {
 		return p.LoadDocument(p.projectorView.Meeting, p.projectorView.Position.Item, hash)
 	})
 	if doc != nil {
-		p.doc, p.documentHash = doc, want
+		p.doc = doc
+		p.documentHash = want
 	} else if p.load.Err != nil {
-		p.doc, p.documentHash = nil, ""
+		p.doc = nil
+		p.documentHash = ""
 	}
 }
 
@@ -279,8 +286,10 @@ func (p *Page) hideStaleVoteResult() {
 		return
 	}
 	if v.VoteRef != p.lastVoteWithShownResult {
-		p.lastVoteWithShownResult, p.presentedPageWhenResultShown = v.VoteRef, p.projectorView.Position
-		p.questionsWhenResultShown, p.hasMovedOn = p.projectorView.Questions, false
+		p.lastVoteWithShownResult = v.VoteRef
+		p.presentedPageWhenResultShown = p.projectorView.Position
+		p.questionsWhenResultShown = p.projectorView.Questions
+		p.hasMovedOn = false
 	}
 	isNew := func(q agenda.Question) bool { return !slices.Contains(p.questionsWhenResultShown, q) }
 	p.hasMovedOn = p.hasMovedOn || p.presentedPageWhenResultShown != p.projectorView.Position || slices.ContainsFunc(p.projectorView.Questions, isNew)

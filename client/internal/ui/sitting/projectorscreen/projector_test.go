@@ -26,7 +26,8 @@ import (
 
 func TestProjectorShowsFullConclusion(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.ProjectorView.Mode, f.ProjectorView.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Revision: 1, Text: screentest.SampleConclusion}
+	f.ProjectorView.Mode = meeting.ProjectorConclusion
+	f.ProjectorView.Item.Conclusion = agenda.Conclusion{Revision: 1, Text: screentest.SampleConclusion}
 	see := func(change func(*chair.ProjectorView)) string {
 		change(&f.ProjectorView)
 		s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true}, projectorSizes[0])
@@ -36,7 +37,8 @@ func TestProjectorShowsFullConclusion(t *testing.T) {
 		}
 		return strings.Join(out, " ")
 	}
-	if got := see(func(*chair.ProjectorView) {}); !strings.Contains(got, "10/12/2026") || !strings.Contains(got, i18n.T("conclusion.open")) {
+	got := see(func(*chair.ProjectorView) {})
+	if !strings.Contains(got, "10/12/2026") || !strings.Contains(got, i18n.T("conclusion.open")) {
 		t.Errorf("%s", got)
 	}
 	if got := see(func(v *chair.ProjectorView) { v.Item.Conclusion.ApprovedAt = screentest.SampleMeetingTime }); !strings.Contains(got, i18n.T("conclusion.approved")) {
@@ -59,7 +61,11 @@ func TestExtremeDataFitsProjector(t *testing.T) {
 			t.Run(fmt.Sprintf("%s %.0f", name, size.Width), func(t *testing.T) {
 				f := screentest.FakeWithExtremeData()
 				f.ProjectorView = screentest.SampleProjector()
-				f.ProjectorView.Title, f.ProjectorView.Item, f.ProjectorView.Document.Title, f.ProjectorView.PresenterName, f.ProjectorView.RoomName = screentest.LongTitle, f.MeetingView.Items[0], screentest.LongTitle, screentest.LongName, screentest.LongName
+				f.ProjectorView.Title = screentest.LongTitle
+				f.ProjectorView.Item = f.MeetingView.Items[0]
+				f.ProjectorView.Document.Title = screentest.LongTitle
+				f.ProjectorView.PresenterName = screentest.LongName
+				f.ProjectorView.RoomName = screentest.LongName
 				change(&f.ProjectorView)
 				s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true}, size)
 				s.Update()
@@ -77,7 +83,8 @@ func TestProjectorSaysWhyABlockedDocumentIsGone(t *testing.T) { // [A23]
 	s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true}, projectorSizes[0])
 	s.Update()
 	f.Doc.Withheld = true
-	f.Doc, f.DocumentLoadErr = nil, device.NewError(string(meeting.ConfidentialElsewhere))
+	f.Doc = nil
+	f.DocumentLoadErr = device.NewError(string(meeting.ConfidentialElsewhere))
 	s.Update()
 	if !s.ShowsText(i18n.T("reader.withheld")) {
 		t.Error("no reason is shown")
@@ -110,12 +117,23 @@ func projectorStates() []struct {
 		name   string
 		change func(*chair.ProjectorView)
 	}{
-		{"room", func(v *chair.ProjectorView) { v.Meeting, v.Title, v.Phase = "", "", "" }},
+		{"room", func(v *chair.ProjectorView) {
+			v.Meeting = ""
+			v.Title = ""
+			v.Phase = ""
+		}},
 		{"welcome", func(v *chair.ProjectorView) {
-			v.Phase, v.AwaitingSitting, v.Starts, v.Place, v.ExpectedAttendees, v.GuestCount = meeting.Published, true, screentest.SampleMeetingTime.Add(30*time.Minute), "Phòng họp A", comes, 12
+			v.Phase = meeting.Published
+			v.AwaitingSitting = true
+			v.Starts = screentest.SampleMeetingTime.Add(30 * time.Minute)
+			v.Place = "Phòng họp A"
+			v.ExpectedAttendees = comes
+			v.GuestCount = 12
 		}},
 		{"agenda", func(v *chair.ProjectorView) {
-			v.Item, v.Page, v.Items = agenda.ItemRow{}, 0, screentest.SampleMeeting().Items[1:]
+			v.Item = agenda.ItemRow{}
+			v.Page = 0
+			v.Items = screentest.SampleMeeting().Items[1:]
 			v.Items[0].IsCurrent = false
 		}},
 		{"page", func(*chair.ProjectorView) {}},
@@ -124,10 +142,12 @@ func projectorStates() []struct {
 		{"result", func(v *chair.ProjectorView) {
 			shown := vote(v)
 			shown.State = meeting.Announced
-			roll, voteCards := poll.VoterRoll{}, poll.Votes{Named: map[poll.PersonID]poll.Ballot{}}
+			roll := poll.VoterRoll{}
+			voteCards := poll.Votes{Named: map[poll.PersonID]poll.Ballot{}}
 			for i := range 19 {
 				id := poll.PersonID(fmt.Sprintf("p%02d", i))
-				roll.Members, roll.Voters = append(roll.Members, id), append(roll.Voters, id)
+				roll.Members = append(roll.Members, id)
+				roll.Voters = append(roll.Voters, id)
 				voteCards.Named[id] = poll.Ballot{Marks: []int{i / 16}}
 			}
 			t := poll.Tally(p, roll, voteCards)
@@ -138,15 +158,24 @@ func projectorStates() []struct {
 			}
 		}},
 		{"conclusion", func(v *chair.ProjectorView) {
-			v.Mode, v.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Revision: 1, Text: screentest.SampleConclusion}
+			v.Mode = meeting.ProjectorConclusion
+			v.Item.Conclusion = agenda.Conclusion{Revision: 1, Text: screentest.SampleConclusion}
 		}},
 		{"restricted", func(v *chair.ProjectorView) {
-			v.CurrentItemHidden, v.Item, v.Page, v.Document, v.PresenterName = true, agenda.ItemRow{}, 0, agenda.DocumentRow{}, ""
+			v.CurrentItemHidden = true
+			v.Item = agenda.ItemRow{}
+			v.Page = 0
+			v.Document = agenda.DocumentRow{}
+			v.PresenterName = ""
 		}},
 		{"break", func(v *chair.ProjectorView) {
-			v.Phase, v.BreakEndsAt = meeting.Paused, screentest.SampleMeetingTime.Add(15*time.Minute)
+			v.Phase = meeting.Paused
+			v.BreakEndsAt = screentest.SampleMeetingTime.Add(15 * time.Minute)
 		}},
-		{"come-in", func(v *chair.ProjectorView) { v.Phase, v.BreakEndsAt = meeting.Paused, screentest.SampleMeetingTime }},
+		{"come-in", func(v *chair.ProjectorView) {
+			v.Phase = meeting.Paused
+			v.BreakEndsAt = screentest.SampleMeetingTime
+		}},
 		{"thanks", func(v *chair.ProjectorView) { v.Phase = meeting.Closed }},
 	}
 }
@@ -248,7 +277,8 @@ func TestProjectorFollowsPresenterViewport(t *testing.T) {
 		t.Fatal("the projector view is not shown")
 	}
 	place := func(page int, top, height float64) pageview.PageRect {
-		f.ProjectorView.Page, f.ProjectorView.Position.Place.Page = page, page
+		f.ProjectorView.Page = page
+		f.ProjectorView.Position.Place.Page = page
 		f.ProjectorView.Viewport = &session.Viewport{Page: meeting.PageRef{Document: f.ProjectorView.Position.Place.Document, Page: page}, Top: top, Height: height}
 		s.Update()
 		return p.pageView.VisibleRect()
@@ -314,7 +344,8 @@ func TestResultDoesNotReturnWithItsPage(t *testing.T) {
 	})
 	for i, turn := range []int{0, 1, -1} {
 		s.Fake.ProjectorView.Position.Place.Page += turn
-		if s.Update(); (s.TopView().(*Page).projectorView.Vote != nil) != (i == 0) {
+		s.Update()
+		if (s.TopView().(*Page).projectorView.Vote != nil) != (i == 0) {
 			t.Errorf("step %d shows the wrong thing", i)
 		}
 	}
@@ -327,14 +358,17 @@ func TestQuestionReplacesAnEarlierResult(t *testing.T) {
 				w.change(v)
 			}
 		}
-		v.Page, v.Vote.Result = 0, &votes.VoteResult{}
+		v.Page = 0
+		v.Vote.Result = &votes.VoteResult{}
 	})
 	s.Fake.ProjectorView.Questions = []agenda.Question{{AskerName: "Lê Thu Hà", Text: "Bao giờ hoàn thành?"}}
-	if s.Update(); !isOnScreen(s, "Bao giờ hoàn thành?") {
+	s.Update()
+	if !isOnScreen(s, "Bao giờ hoàn thành?") {
 		t.Error("the question is not shown")
 	}
 	s.Fake.ProjectorView.Questions = nil
-	if s.Update(); !isOnScreen(s, numberedTitle(s.Fake.ProjectorView.Item)) {
+	s.Update()
+	if !isOnScreen(s, numberedTitle(s.Fake.ProjectorView.Item)) {
 		t.Error("the result returns after the answer")
 	}
 }

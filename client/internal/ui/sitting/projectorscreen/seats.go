@@ -31,11 +31,13 @@ func (p *Page) seatingPlan() fyne.CanvasObject {
 		if s.IsGuest {
 			seat.Name = i18n.T("role.guest")
 		}
-		if seats = append(seats, seat); seat.Name != "" {
+		seats = append(seats, seat)
+		if seat.Name != "" {
 			occupied = append(occupied, seat)
 		}
 	}
-	top, footer := widget.WithPadding(40, 8, widget.NewText(i18n.T("seats.title"), widget.StyleHeading)), p.footer()
+	top := widget.WithPadding(40, 8, widget.NewText(i18n.T("seats.title"), widget.StyleHeading))
+	footer := p.footer()
 	plan := chart.NewSeatMap(float32(v.Width), float32(v.Height), seats, nil).FitHeight()
 	size := p.Shell.Window.Canvas().Size()
 	size.Height -= widget.HeightFor(top, size.Width) + widget.HeightFor(footer, size.Width)
@@ -72,7 +74,8 @@ type planAndNamesLayout struct{}
 func (planAndNamesLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(280, 120) }
 
 func (planAndNamesLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	margin, split := theme.Scaled(20), min(size.Width*0.45, max(size.Width*0.3, size.Width-theme.Scaled(seatNamesWidth)))
+	margin := theme.Scaled(20)
+	split := min(size.Width*0.45, max(size.Width*0.3, size.Width-theme.Scaled(seatNamesWidth)))
 	render.Place(objects[0], margin, 0, split-2*margin, size.Height)
 	render.Place(objects[1], split, 0, size.Width-split-margin, size.Height)
 }

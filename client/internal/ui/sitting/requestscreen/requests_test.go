@@ -104,7 +104,8 @@ func TestQueuedRequestSaysThatItIsUnsent(t *testing.T) {
 	s := screentest.New(t, screentest.FakeWithServiceCalls(false), screentest.VietnameseOptions(1), screentest.PhoneSize)
 	screensUnderTest(s).Open("m")
 	s.Fake.RequestsView.UnsentRequests = []secretariat.ServiceRequestID{"c0"}
-	if s.Update(); !s.ShowsText(display.JoinWithDots(i18n.T("service.kind.water"), i18n.T("vote.waiting"))) {
+	s.Update()
+	if !s.ShowsText(display.JoinWithDots(i18n.T("service.kind.water"), i18n.T("vote.waiting"))) {
 		t.Error("the request looks sent")
 	}
 }
@@ -123,7 +124,8 @@ func TestNewRequestDoesNotMoveTheButtons(t *testing.T) {
 	}
 	before := position()
 	f.RequestsView.OwnRequests = own
-	if s.Update(); position() != before {
+	s.Update()
+	if position() != before {
 		t.Errorf("the button moved from %v to %v", before, position())
 	}
 }

@@ -60,7 +60,8 @@ func (p *Panel) Refresh(meetingID string, item agenda.ItemRow) bool {
 		}
 		text := widget.CardData{Title: display.Truncate(script, maxPreviewRunes)}
 		if script == "" {
-			text.Title, text.Badge.Icon = i18n.T("script.write"), icons.Pencil
+			text.Title = i18n.T("script.write")
+			text.Badge.Icon = icons.Pencil
 		}
 		return widget.Column(4, widget.NewText(i18n.T("script.title"), widget.StyleCardTitle), widget.NewCard(text, func() { p.openEditor(meetingID, item, onSaved) }))
 	})

@@ -81,7 +81,8 @@ func (s *floorControls) canQueueOtherSpeakers() bool {
 // speakingTurnText returns the message that it is the user's turn to speak, with the remaining time. At other times it
 // returns "".
 func (s *floorControls) speakingTurnText() string {
-	at, now := s.floorView.Speaker, clock.Now()
+	at := s.floorView.Speaker
+	now := clock.Now()
 	switch {
 	case !s.floorView.IsSpeaking:
 		return ""
@@ -123,13 +124,17 @@ func (s *floorControls) Action() widget.MenuItem {
 	action := widget.MenuItem{Icon: icons.Hand}
 	switch {
 	case s.floorView.IsRequestUnsent:
-		action.Label, action.Run = i18n.T("state.unsent"), s.onTapped
+		action.Label = i18n.T("state.unsent")
+		action.Run = s.onTapped
 	case s.floorView.QueuePosition > 0:
-		action.Label, action.Run = i18n.T("floor.turn_short", s.floorView.QueuePosition), s.onTapped
+		action.Label = i18n.T("floor.turn_short", s.floorView.QueuePosition)
+		action.Run = s.onTapped
 	case s.canQueueOtherSpeakers(): // that list includes the user
-		action.Label, action.Run = i18n.T("floor.enter"), func() { s.Shell.Push(newRaisedHandsPage(s.Area, s.meetingID)) }
+		action.Label = i18n.T("floor.enter")
+		action.Run = func() { s.Shell.Push(newRaisedHandsPage(s.Area, s.meetingID)) }
 	case s.hasRequestToSpeakButton():
-		action.Label, action.Run = i18n.T("floor.ask_short"), s.onTapped
+		action.Label = i18n.T("floor.ask_short")
+		action.Run = s.onTapped
 	}
 	return action
 }

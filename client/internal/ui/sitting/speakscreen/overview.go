@@ -31,7 +31,8 @@ func withHeading(heading string, rows ...fyne.CanvasObject) []fyne.CanvasObject 
 
 // DebateSection shows who speaks on an agenda item, who waits, who has spoken, and the questions that were put.
 func (a *Area) DebateSection(meetingID string, item meeting.ItemID) display.Section {
-	debate, f := a.Speakers.Debate(meetingID, item), a.Speakers.Floor(meetingID)
+	debate := a.Speakers.Debate(meetingID, item)
+	f := a.Speakers.Floor(meetingID)
 	if f.Item != item {
 		f = speakers.SpeakerQueueView{}
 	}
@@ -86,7 +87,8 @@ func questionCards(questions []speakers.QuestionRow) (out []fyne.CanvasObject) {
 
 // PeopleSection lists the members, the other participants and the invited units.
 func (a *Area) PeopleSection(meetingID string) display.Section {
-	people, units := a.Speakers.Participants(meetingID), a.Speakers.InvitedUnits(meetingID)
+	people := a.Speakers.Participants(meetingID)
+	units := a.Speakers.InvitedUnits(meetingID)
 	return display.Section{Model: []any{people, units, a.morePeople}, Draw: func() (out []fyne.CanvasObject) {
 		groups := map[string][]speakers.Participant{}
 		for _, p := range people {

@@ -13,11 +13,14 @@ import (
 )
 
 func fakeInDiscussion() *screentest.Fake {
-	f, people := fakeDelegate(viewOfQueuedSpeaker), screentest.SamplePeople()
-	f.FloorView.QueueLength, f.FloorView.Speaker = 2, speakers.Speaker{PersonRow: people[1], SpeechClock: screentest.SpeechWith(200 * time.Second)}
+	f := fakeDelegate(viewOfQueuedSpeaker)
+	people := screentest.SamplePeople()
+	f.FloorView.QueueLength = 2
+	f.FloorView.Speaker = speakers.Speaker{PersonRow: people[1], SpeechClock: screentest.SpeechWith(200 * time.Second)}
 	f.FloorView.Queue = []speakers.WaitingSpeaker{{PersonRow: people[2], Kind: floor.PointOfOrder}, {PersonRow: people[3], Kind: floor.NewPoint, Topic: "Vốn đầu tư công"}}
 	f.ParticipantRows = []speakers.Participant{{PersonRow: people[0], Roles: []meeting.Role{meeting.Chair}, Present: true}, {PersonRow: people[1]}}
-	f.ParticipantRows[0].IsMember, f.ParticipantRows[0].HasSpoken = true, true
+	f.ParticipantRows[0].IsMember = true
+	f.ParticipantRows[0].HasSpoken = true
 	f.InvitedUnitRows = []speakers.InvitedUnit{{Name: "Thuế thành phố", Attendees: []string{people[1].Name}}}
 	f.DebateView = speakers.Debate{Speakers: []string{people[0].Name},
 		Questions: []speakers.QuestionRow{{Asker: people[2], Addressee: people[1], Text: "Vì sao chậm?", State: floor.Answered}}}
@@ -26,7 +29,8 @@ func fakeInDiscussion() *screentest.Fake {
 
 func TestMemberSeesSpeakersParticipantsAndTimeLeft(t *testing.T) {
 	f := fakeInDiscussion()
-	f.MeetingView.Items[1].UsedTime, f.MeetingView.Items[1].PlannedTime = 18*time.Minute, 30*time.Minute
+	f.MeetingView.Items[1].UsedTime = 18 * time.Minute
+	f.MeetingView.Items[1].PlannedTime = 30 * time.Minute
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Pop()
 	s.OpenAgenda("m")
@@ -81,7 +85,8 @@ func TestTopicAndPointOfOrderAreAddedToARequest(t *testing.T) {
 
 func TestPeopleTabMarksOnlyTheMinority(t *testing.T) {
 	for _, most := range []bool{true, false} {
-		f, p := fakeInDiscussion(), screentest.SamplePeople()
+		f := fakeInDiscussion()
+		p := screentest.SamplePeople()
 		f.ParticipantRows = []speakers.Participant{{PersonRow: p[0], Present: true}, {PersonRow: p[1], Present: most}, {PersonRow: p[2]}}
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 		s.Pop()
@@ -98,7 +103,8 @@ func TestEndedAnswerIsNotShownAsRunning(t *testing.T) {
 	f.DebateView.Questions[0].State = floor.CalledForAnswer
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Pop()
-	if s.OpenAgenda("m"); s.ShowsText(i18n.T("question.answering")) {
+	s.OpenAgenda("m")
+	if s.ShowsText(i18n.T("question.answering")) {
 		t.Error("nobody is answering")
 	}
 }

@@ -106,7 +106,8 @@ func (v *questionsPage) refusedPanel(q speakers.QuestionRow) fyne.CanvasObject {
 
 func (v *questionsPage) openQuestionForm(to device.PersonRow) {
 	// Text that was typed during a restricted item must not reach the audience of another item, also as a draft.
-	restricted, draftPrefix := v.data.View.RestrictedItem, "question/"+v.meetingID+"/"+string(to.ID)+"/"
+	restricted := v.data.View.RestrictedItem
+	draftPrefix := "question/" + v.meetingID + "/" + string(to.ID) + "/"
 	var question shell.TextFieldWithDraft
 	question.EnsureField(v.Shell, draftPrefix+string(restricted), func() *input.TextField {
 		return input.NewTextArea(i18n.T("question.text"), "", 5)

@@ -34,8 +34,11 @@ func viewOfCurrentSpeaker(left time.Duration) speakers.SpeakerQueueView {
 
 func fakeDelegate(v speakers.SpeakerQueueView) *screentest.Fake {
 	f := screentest.SignedInFake()
-	f.FloorView, f.ReaderView.Phase = v, meeting.Open
-	f.MeetingView.IsChair, f.MeetingView.IsSecretary, f.MeetingView.Me.Roles = false, false, nil
+	f.FloorView = v
+	f.ReaderView.Phase = meeting.Open
+	f.MeetingView.IsChair = false
+	f.MeetingView.IsSecretary = false
+	f.MeetingView.Me.Roles = nil
 	return f
 }
 
@@ -77,7 +80,8 @@ func TestRequestToSpeakWithOneTap(t *testing.T) {
 	if !s.HasRecordedCommand(meeting.RequestFloor{Item: "i2", Type: floor.NewPoint}) {
 		t.Errorf("commands after one tap: %q", f.RecordedCommands)
 	}
-	f.FloorView, f.RecordedCommands = viewOfQueuedSpeaker, nil
+	f.FloorView = viewOfQueuedSpeaker
+	f.RecordedCommands = nil
 	s.Update()
 	s.Tap(i18n.T("floor.turn_short", 3))
 	if s.HasRecordedCommand("drop speak new_point") {
@@ -144,7 +148,8 @@ func TestQuestionIsSentToSelectedPerson(t *testing.T) {
 	if s.DialogFields() == nil || field.Text() == "" {
 		t.Fatal("the input is lost after a refusal")
 	}
-	f.CommandErr, f.RecordedCommands = nil, nil
+	f.CommandErr = nil
+	f.RecordedCommands = nil
 	s.Tap(i18n.T("common.send"))
 	if !s.HasRecordedCommand("question to "+string(screentest.SamplePeople()[1].ID)+": Vì sao chậm?") || s.DialogFields() != nil {
 		t.Errorf("commands after sending: %q", f.RecordedCommands)
@@ -170,23 +175,27 @@ func TestQueuedRequestShowsNoTurn(t *testing.T) {
 	s := screentest.New(t, fakeDelegate(viewOfQueuedSpeaker), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenReader("m")
 	s.Fake.FloorView.IsRequestUnsent = true
-	if s.Update(); s.ShowsText(i18n.T("floor.turn_short", 3)) || !s.ShowsText(i18n.T("state.unsent")) {
+	s.Update()
+	if s.ShowsText(i18n.T("floor.turn_short", 3)) || !s.ShowsText(i18n.T("state.unsent")) {
 		t.Error("the request looks registered")
 	}
 }
 
 func TestSecretaryMustSayWhoseQuestionItIs(t *testing.T) {
-	f, people := fakeWithQuestion(), screentest.SamplePeople()
+	f := fakeWithQuestion()
+	people := screentest.SamplePeople()
 	f.QuestionsView.AsksForOthers = true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	areaUnderTest(s).OpenQuestions("m")
 	s.Tap(people[1].Name)
 	s.DialogFields()[0].SetText("Vì sao chậm?")
-	if s.Tap(i18n.T("common.send")); s.DialogFields() == nil {
+	s.Tap(i18n.T("common.send"))
+	if s.DialogFields() == nil {
 		t.Fatalf("sent without an asker: %q", f.RecordedCommands)
 	}
 	isError := func(e uitest.Element) bool { return e.Text == i18n.T("question.asker_needed") }
-	if s.DialogFields()[0].SetError(""); !slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), isError) {
+	s.DialogFields()[0].SetError("")
+	if !slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), isError) {
 		t.Error("the error is missing, or belongs to the text field")
 	}
 	if problems := uitest.LayoutProblems(s.Window.Canvas()); len(problems) > 0 {
@@ -205,30 +214,35 @@ func TestSecretaryMustSayWhoseQuestionItIs(t *testing.T) {
 
 func TestRefusedQuestionCanBeReadAndSentAgain(t *testing.T) {
 	const text = "Bao giờ sửa đèn?"
-	f, to := fakeWithQuestion(), screentest.SamplePeople()[1]
+	f := fakeWithQuestion()
+	to := screentest.SamplePeople()[1]
 	f.QuestionsView = speakers.QuestionsView{}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Pop()
 	s.OpenAgenda("m")
 	f.QuestionsView.Refused = []speakers.QuestionRow{{Addressee: to, Text: text}}
 	s.Update()
-	if s.TapInMenu(i18n.T("question.title")); !s.ShowsText(text) {
+	s.TapInMenu(i18n.T("question.title"))
+	if !s.ShowsText(text) {
 		t.Error("the text is not shown after question time")
 	}
 	f.QuestionsView.Refused = []speakers.QuestionRow{{Addressee: to, Text: text, CanSendAgain: true}}
 	s.Update()
-	if s.Tap(i18n.T("question.send_again")); f.QuestionsView.Refused != nil || !strings.Contains(strings.Join(f.RecordedCommands, " "), text) {
+	s.Tap(i18n.T("question.send_again"))
+	if f.QuestionsView.Refused != nil || !strings.Contains(strings.Join(f.RecordedCommands, " "), text) {
 		t.Errorf("commands: %q", f.RecordedCommands)
 	}
 }
 
 func TestQuestionTypedInARestrictedItemIsSentOnlyThere(t *testing.T) {
 	const text = "Vì sao kỷ luật?"
-	f, to := fakeWithQuestion(), screentest.SamplePeople()[1]
+	f := fakeWithQuestion()
+	to := screentest.SamplePeople()[1]
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	areaUnderTest(s).OpenQuestions("m")
 	run := func(item, restricted meeting.ItemID) {
-		f.QuestionsView.Item, f.QuestionsView.RestrictedItem = item, restricted
+		f.QuestionsView.Item = item
+		f.QuestionsView.RestrictedItem = restricted
 		s.Update()
 	}
 	run("i1", "")
@@ -237,7 +251,8 @@ func TestQuestionTypedInARestrictedItemIsSentOnlyThere(t *testing.T) {
 	s.DialogFields()[0].SetText(text)
 	for _, restricted := range []meeting.ItemID{"", "i3"} {
 		run("i3", restricted)
-		if s.Tap(i18n.T("common.send")); s.DialogFields() == nil {
+		s.Tap(i18n.T("common.send"))
+		if s.DialogFields() == nil {
 			t.Fatalf("sent in another item: %q", f.RecordedCommands)
 		}
 	}
@@ -246,13 +261,15 @@ func TestQuestionTypedInARestrictedItemIsSentOnlyThere(t *testing.T) {
 	}
 	s.Window.Canvas().Overlays().Top().Hide()
 	run("i3", "")
-	if s.Tap(to.Name); s.DialogFields()[0].Text() != "" {
+	s.Tap(to.Name)
+	if s.DialogFields()[0].Text() != "" {
 		t.Error("the draft is offered in another item")
 	}
 	s.Window.Canvas().Overlays().Top().Hide()
 	run("i2", "i2")
 	s.Tap(to.Name)
-	if s.Tap(i18n.T("common.send")); !s.HasRecordedCommand("question to " + string(to.ID) + ": " + text) {
+	s.Tap(i18n.T("common.send"))
+	if !s.HasRecordedCommand("question to " + string(to.ID) + ": " + text) {
 		t.Errorf("commands: %q", f.RecordedCommands)
 	}
 }

@@ -107,7 +107,8 @@ func (b *Ballot) IsShown() bool { return b.isShown }
 
 // PlaceBanner implements shell.BallotOverlay.
 func (b *Ballot) PlaceBanner(screen fyne.CanvasObject, onChanged func()) {
-	b.overlay.screen, b.overlay.onChanged = screen, onChanged
+	b.overlay.screen = screen
+	b.overlay.onChanged = onChanged
 	b.overlay.placeBanner(b.overlay.Size())
 }
 
@@ -132,8 +133,10 @@ func (b *Ballot) back() {
 func (b *Ballot) Close() {
 	b.isShown = false
 	b.lastDrawnModel = nil
-	b.statesOfDismissedVotes, b.updates = map[agenda.VoteRef]meeting.VoteState{}, voteOutcomeTracker{}
-	b.reminderCountsOfSnoozedOpinions, b.drafts = map[agenda.VoteRef]int{}, ballotDrafts{}
+	b.statesOfDismissedVotes = map[agenda.VoteRef]meeting.VoteState{}
+	b.updates = voteOutcomeTracker{}
+	b.reminderCountsOfSnoozedOpinions = map[agenda.VoteRef]int{}
+	b.drafts = ballotDrafts{}
 	b.overlay.showBanner(nil)
 }
 
@@ -160,7 +163,13 @@ func (b *Ballot) dismiss() {
 	b.statesOfDismissedVotes[b.view.VoteRef] = b.view.State
 	b.updates.markSeen(b.view.VoteRef)
 	delete(b.drafts, b.view.VoteRef)
-	b.isShown, b.step, b.selection, b.remarkField, b.lastErr, b.minimized, b.opinionFormSaved = false, stepChoosing, nil, nil, nil, false, false
+	b.isShown = false
+	b.step = stepChoosing
+	b.selection = nil
+	b.remarkField = nil
+	b.lastErr = nil
+	b.minimized = false
+	b.opinionFormSaved = false
 	b.Refresh()
 }
 
@@ -172,7 +181,8 @@ func (b *Ballot) Refresh() {
 			b.dismiss()
 			return
 		}
-		if b.isShown = ok; ok {
+		b.isShown = ok
+		if ok {
 			b.setView(v)
 		}
 	}
@@ -200,7 +210,11 @@ func (b *Ballot) Refresh() {
 	}
 	if m := b.model(); !reflect.DeepEqual(m, b.lastDrawnModel) {
 		b.lastDrawnModel = m
-		b.timeLeftChip, b.turnoutText, b.choiceButtons, b.continueButton, b.countLabel = nil, nil, nil, nil, nil
+		b.timeLeftChip = nil
+		b.turnoutText = nil
+		b.choiceButtons = nil
+		b.continueButton = nil
+		b.countLabel = nil
 		b.draw()
 	}
 	b.updateCounters()
@@ -240,13 +254,18 @@ func (b *Ballot) showNextVote() {
 		if b.isSnoozed(v) || waitsForEndOfSitting(v) {
 			continue
 		}
-		b.isShown, b.minimized, b.reminderCount = true, opensAsBanner(v), v.ReminderCount
+		b.isShown = true
+		b.minimized = opensAsBanner(v)
+		b.reminderCount = v.ReminderCount
 		b.resumeDraft(v)
 		b.setView(v)
 		return
 	}
 	if v, ok := b.actions.Ballot(b.updates.voteWithUnseenUpdate); ok && b.updates.hasUnseenUpdate() && !v.UserInOtherSitting {
-		b.isShown, b.step, b.minimized, b.storedOpinionDraft = true, stepBallotSent, true, "" // show the result as a banner, so that it does not interrupt
+		b.isShown = true
+		b.step = stepBallotSent
+		b.minimized = true
+		b.storedOpinionDraft = "" // show the result as a banner, so that it does not interrupt
 		b.seen = ballotsheet.NewSeen(len(v.Choices))
 		b.setView(v)
 	}
@@ -268,7 +287,8 @@ func (b *Ballot) setView(v votes.BallotView) {
 		b.step = stepChoosing // the ballot was refused while the user did not hold the seat
 	}
 	if v.ReminderCount > b.reminderCount && v.MayVote {
-		b.reminderCount, b.minimized = v.ReminderCount, b.minimized && opensAsBanner(v)
+		b.reminderCount = v.ReminderCount
+		b.minimized = b.minimized && opensAsBanner(v)
 	}
 	b.reminderCount = v.ReminderCount
 }
@@ -276,7 +296,9 @@ func (b *Ballot) setView(v votes.BallotView) {
 // model returns everything that the page depends on, except the time and turnout, which are updated in place.
 func (b *Ballot) model() any {
 	v := b.view
-	v.ClosesAt, v.VotedCount, v.VoterCount = time.Time{}, 0, 0
+	v.ClosesAt = time.Time{}
+	v.VotedCount = 0
+	v.VoterCount = 0
 	v.Status = agenda.Status{ConnState: v.Status.ConnState}
 	if v.Status.ConnState != session.ConnOffline || b.step == stepConfirming { // a new send button would ignore a tap
 		v.Status.ConnState = session.ConnLive
@@ -343,7 +365,9 @@ func (b *Ballot) castBallot() {
 
 // changeBallot shows the choices again, so that the user can change a ballot.
 func (b *Ballot) changeBallot() {
-	b.step, b.selection, b.remarkField = stepChoosing, nil, nil
+	b.step = stepChoosing
+	b.selection = nil
+	b.remarkField = nil
 	if own := b.view.OwnBallot; b.view.IsWrittenOpinion && own != nil && own.Remark != "" {
 		b.createRemarkField(own.Remark)
 	}

@@ -62,7 +62,10 @@ func TestFiveHundredOptionsAndALongQuestion(t *testing.T) {
 }
 
 func TestMemberChecksInFromTheBallot(t *testing.T) {
-	blocked := modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.MayVote, v.Obstacle = false, meeting.NotPresent })
+	blocked := modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
+		v.MayVote = false
+		v.Obstacle = meeting.NotPresent
+	})
 	synctest.Test(t, func(t *testing.T) {
 		d := &fakeBallotActions{views: []votes.BallotView{blocked}}
 		b, canvas := showBallot(t, d, lightTheme, tabletSize)
@@ -82,7 +85,8 @@ func TestNoticeOfUnsentBallotStays(t *testing.T) {
 	if showsText(canvas, i18n.T("vote.option.approve")) {
 		t.Error("the page of an unsent ballot shows the choice")
 	}
-	if b.dismiss(); b.IsModal() || !b.isShown ||
+	b.dismiss()
+	if b.IsModal() || !b.isShown ||
 		!showsText(canvas, i18n.T("vote.unsent_notice")) || showsText(canvas, i18n.T("vote.option.approve")) {
 		t.Error("want the document, with a notice and without the choice")
 	}
@@ -94,7 +98,8 @@ func TestNoticeOfUnsentBallotStays(t *testing.T) {
 		t.Error("the banner does not report that the ballot has arrived")
 	}
 	d.views = append(d.views, modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Vote = "next" }))
-	if b.Refresh(); !b.IsModal() || b.view.Vote != "next" {
+	b.Refresh()
+	if !b.IsModal() || b.view.Vote != "next" {
 		t.Error("the banner hides the next ballot")
 	}
 }
@@ -106,7 +111,8 @@ func TestResultLeavesWithItsItem(t *testing.T) {
 		b, _ := showBallot(t, d, lightTheme, tabletSize)
 		b.Open(d.views[0].VoteRef)
 		d.views[0].Item.IsCurrent = false
-		if b.Refresh(); b.isShown != stays {
+		b.Refresh()
+		if b.isShown != stays {
 			t.Errorf("check %v: shown = %t", check, b.isShown)
 		}
 	}
@@ -117,11 +123,13 @@ func TestResultLeavesWhenTheNextVoteIsPut(t *testing.T) {
 	b, _ := showBallot(t, d, lightTheme, tabletSize)
 	b.Open(d.views[0].VoteRef)
 	d.views[0].HasLaterVote = true
-	if b.Refresh(); b.isShown {
+	b.Refresh()
+	if b.isShown {
 		t.Error("the earlier result is still shown")
 	}
 	b.Open(d.views[0].VoteRef)
-	if b.Refresh(); !b.isShown {
+	b.Refresh()
+	if !b.isShown {
 		t.Error("the earlier result cannot be opened again")
 	}
 }
@@ -130,7 +138,8 @@ func TestResultSaysThatALateBallotWasNotCounted(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{announcedBallot(largeResultRow(3).Result, votes.BallotListUnchecked)}}
 	d.views[0].BallotState = votes.BallotLate
 	b, w := showBallot(t, d, lightTheme, tabletSize)
-	if b.Open(d.views[0].VoteRef); !showsText(w, i18n.T("vote.late")) {
+	b.Open(d.views[0].VoteRef)
+	if !showsText(w, i18n.T("vote.late")) {
 		t.Error("the voter believes that her ballot is in the result")
 	}
 }
@@ -143,7 +152,8 @@ func TestTapOnAnotherCandidateIsNeverIgnored(t *testing.T) {
 		for i := range 3 {
 			b.choiceButtons[i].OnTapped()
 		}
-		if isTold := strings.Contains(b.countLabel.Text(), i18n.T("vote.pick_up_to", seats)); !slices.Equal(b.selection, want) || isTold != (seats > 1) {
+		isTold := strings.Contains(b.countLabel.Text(), i18n.T("vote.pick_up_to", seats))
+		if !slices.Equal(b.selection, want) || isTold != (seats > 1) {
 			t.Errorf("%d seats: selected %v, and shows %q", seats, b.selection, b.countLabel.Text())
 		}
 	}

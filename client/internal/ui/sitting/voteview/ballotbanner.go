@@ -30,13 +30,15 @@ func (b *Ballot) buildMinimizedBanner() fyne.CanvasObject {
 		buttons = append(buttons, widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, b.dismiss))
 	}
 	line := widget.Row(12, 1, widget.NewIcon(icon, color, 28), label)
-	content, fill := widget.Column(8, line, widget.DialogButtons(buttons...)), theme.CardBackground
+	content := widget.Column(8, line, widget.DialogButtons(buttons...))
+	fill := theme.CardBackground
 	if (len(buttons) == 1 || v.UserRunsSitting && v.BallotState == votes.BallotCounted) && !b.isNarrowerThan(600) {
 		content = widget.Row(theme.Gap, 0, append([]fyne.CanvasObject{line}, buttons...)...)
 	}
 	kind := widget.BannerInfo
 	if v.MayVote || b.isUnsent() {
-		fill, kind = theme.NoticeBackground, widget.BannerNotice
+		fill = theme.NoticeBackground
+		kind = widget.BannerNotice
 	}
 	summary := widget.NewBanner(kind, text, action, open)
 	return widget.NewPanel(content).WithColors(fill, theme.BorderColor).WithSummary(summary)
@@ -45,31 +47,42 @@ func (b *Ballot) buildMinimizedBanner() fyne.CanvasObject {
 // bannerContent returns the banner's text, which never includes the user's choice, and the label of its button.
 func (b *Ballot) bannerContent() (text, action string, icon icons.Name, color fyne.ThemeColorName) {
 	v := b.view
-	icon, color = icons.Vote, theme.AccentColor
+	icon = icons.Vote
+	color = theme.AccentColor
 	switch {
 	case v.State == meeting.Announced && v.BallotState != votes.BallotLate:
-		text, action = translatePhrase(v.Result.Sentence), i18n.T("vote.result")
+		text = translatePhrase(v.Result.Sentence)
+		action = i18n.T("vote.result")
 		if v.Result.IsAmendment {
 			text = i18n.JoinWithDots(i18n.T("vote.kind.amendment"), text)
 		}
 	case v.State.IsVoid():
-		text, action = i18n.T("vote.state."+string(v.State))+": "+v.Question, i18n.T("common.open")
+		text = i18n.T("vote.state."+string(v.State)) + ": " + v.Question
+		action = i18n.T("common.open")
 	case b.isUnsent():
-		text, action, icon, color = i18n.T("vote.unsent_notice"), i18n.T("common.open"), icons.CloudOff, theme.NoticeColor
+		text = i18n.T("vote.unsent_notice")
+		action = i18n.T("common.open")
+		icon = icons.CloudOff
+		color = theme.NoticeColor
 		if v.UserRunsSitting {
 			text = i18n.T("vote.unsent_notice_chair")
 		}
 	case v.MayVote && v.IsWrittenOpinion:
-		text, action = i18n.T("vote.ahead.asked")+": "+v.Question, i18n.T("vote.ahead.answer")
+		text = i18n.T("vote.ahead.asked") + ": " + v.Question
+		action = i18n.T("vote.ahead.answer")
 	case v.MayVote:
-		text, action = i18n.T("vote.pending_banner")+": "+v.Question, i18n.T("vote.return")
+		text = i18n.T("vote.pending_banner") + ": " + v.Question
+		action = i18n.T("vote.return")
 	case v.BallotState == votes.BallotCounted && !v.IsWrittenOpinion:
 		// Most questions start with "Approve", so "Recorded: <question>" would read as the choice or the result.
-		if text, action = i18n.T("vote.counted"), i18n.T("common.open"); !v.CountedAt.IsZero() {
+		text = i18n.T("vote.counted")
+		action = i18n.T("common.open")
+		if !v.CountedAt.IsZero() {
 			text = i18n.T("vote.counted_at", datefmt.Time(v.CountedAt.Local()))
 		}
 	default:
-		text, action = i18n.Join(": ", ballotOutcome(v.BallotState), v.Question), i18n.T("common.open")
+		text = i18n.Join(": ", ballotOutcome(v.BallotState), v.Question)
+		action = i18n.T("common.open")
 	}
 	return text, action, icon, color
 }

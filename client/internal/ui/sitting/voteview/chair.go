@@ -96,7 +96,8 @@ func (c *ChairPanel) Refresh() {
 }
 
 func (c *ChairPanel) showCommandResult(err error) {
-	c.lastErr, c.successMessageTranslationKey = err, ""
+	c.lastErr = err
+	c.successMessageTranslationKey = ""
 	c.Refresh()
 	c.stack.Refresh()
 }
@@ -216,14 +217,19 @@ func (c *ChairPanel) OpenVotePage(vote agenda.VoteRef) {
 		}
 		return ok
 	}
-	c.lastErr, c.successMessageTranslationKey = nil, ""
+	c.lastErr = nil
+	c.successMessageTranslationKey = ""
 	c.cachedNextStepButton = widget.NewButton("", widget.ButtonFilled, nil).WithDoubleTapGuard()
 	if !c.showsTables() {
 		c.cachedNextStepButton.WithHeight(widget.ButtonHeightExtraLarge)
 	}
 	c.timeLeftChip = newTimeLeftChip()
-	c.voterList, c.eligibleList, c.notVotedList = newNameList(8), newNameList(4), newNameList(4)
-	c.voterList.AllowsTable, c.eligibleList.AllowsTable, c.notVotedList.AllowsTable = c.isAtDesk, c.isAtDesk, c.isAtDesk
+	c.voterList = newNameList(8)
+	c.eligibleList = newNameList(4)
+	c.notVotedList = newNameList(4)
+	c.voterList.AllowsTable = c.isAtDesk
+	c.eligibleList.AllowsTable = c.isAtDesk
+	c.notVotedList.AllowsTable = c.isAtDesk
 	if refresh() {
 		c.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
 	}
@@ -250,7 +256,9 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow, isOffline bool) fyne.Canv
 	if vote.DeadlineUncertain {
 		objects = append(objects, widget.NewText(i18n.T("vote.ahead.deadline_lunar"), widget.StyleSecondary))
 	}
-	state, people, buttons := c.buildSectionForVoteState(vote), c.buildPeople(vote), []fyne.CanvasObject{c.secondaryButtons(vote)}
+	state := c.buildSectionForVoteState(vote)
+	people := c.buildPeople(vote)
+	buttons := []fyne.CanvasObject{c.secondaryButtons(vote)}
 	switch {
 	case c.showsTables():
 		return c.buildDeskPage(vote, slices.Concat(objects, state, buttons), people)
@@ -361,7 +369,8 @@ func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObje
 			return []fyne.CanvasObject{widget.NewCard(data, voteFor)}
 		}}
 	}
-	if rows = slices.Concat(rows, c.enteredBallotRows(vote)); c.showsTables() {
+	rows = slices.Concat(rows, c.enteredBallotRows(vote))
+	if c.showsTables() {
 		rows = c.notVotedList.KeepRows(rows, func(id string) table.Cell {
 			if slices.ContainsFunc(vote.Electors, func(e votes.VoterRow) bool { return e.Voted && string(e.ID) == id }) {
 				return table.Cell{Text: i18n.T("vote.desk.voted"), Color: theme.PositiveColor}

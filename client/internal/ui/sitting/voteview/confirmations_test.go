@@ -15,13 +15,19 @@ import (
 func TestChairConfirmationsShowNumbers(t *testing.T) {
 	lacks := poll.Phrase{Key: "vote.chair.hopeless"}
 	posed := voteRow(func(r *votes.VoteRow) {
-		r.State, r.CanOpen, r.CannotPassReason = meeting.QuestionDisplayed, true, lacks
+		r.State = meeting.QuestionDisplayed
+		r.CanOpen = true
+		r.CannotPassReason = lacks
 	})
-	sure := voteRow(func(r *votes.VoteRow) { r.State, r.CanOpen = meeting.QuestionDisplayed, true })
+	sure := voteRow(func(r *votes.VoteRow) {
+		r.State = meeting.QuestionDisplayed
+		r.CanOpen = true
+	})
 	open := openVoteRow()
 	open.NotYetVoted = []votes.VoterRow{{Name: "An", ConnectionKnown: true}, {Name: "Bình", ConnectionKnown: true, Connected: true}, {Name: "Cúc"}}
 	secret := sure
-	secret.Mode, secret.Electors = poll.Secret, append([]votes.VoterRow{{Name: "Dung", ConnectionKnown: true, Absent: true}}, open.NotYetVoted...)
+	secret.Mode = poll.Secret
+	secret.Electors = append([]votes.VoterRow{{Name: "Dung", ConnectionKnown: true, Absent: true}}, open.NotYetVoted...)
 	loading := openVoteRow()
 	loading.NotYetVoted = []votes.VoterRow{{Name: "An", ConnectionKnown: true, IsLoading: true}}
 	for name, p := range map[string]struct {
@@ -48,7 +54,10 @@ func TestChairConfirmationsShowNumbers(t *testing.T) {
 }
 
 func TestStatusSaysWhyAVoteCannotBeOpened(t *testing.T) {
-	row := voteRow(func(r *votes.VoteRow) { r.State, r.Obstacle = meeting.Prepared, meeting.NeedsAmendedText })
+	row := voteRow(func(r *votes.VoteRow) {
+		r.State = meeting.Prepared
+		r.Obstacle = meeting.NeedsAmendedText
+	})
 	c, _ := showChairPanel(t, &fakeVotePanelActions{view: votesView(row)}, lightTheme, tabletSize, nil)
 	if s := c.Status(row.Vote); !s.HasObstacle || s.Text != i18n.Refusal(string(meeting.NeedsAmendedText)) {
 		t.Errorf("%+v", s)
@@ -59,10 +68,17 @@ func TestStatusSaysWhyAVoteCannotBeOpened(t *testing.T) {
 func TestStatusHasTheResultThatWasAnnouncedLast(t *testing.T) {
 	announced := func(id meeting.VoteID, order int, key string) votes.VoteRow {
 		return voteRow(func(r *votes.VoteRow) {
-			r.Vote, r.State, r.Order, r.Result = id, meeting.Announced, order, &votes.VoteResult{Sentence: poll.Phrase{Key: key}}
+			r.Vote = id
+			r.State = meeting.Announced
+			r.Order = order
+			r.Result = &votes.VoteResult{Sentence: poll.Phrase{Key: key}}
 		})
 	}
-	amendment, waiting := announced("amendment", 1, "common.close"), voteRow(func(r *votes.VoteRow) { r.Vote, r.State = "resolution", meeting.Prepared })
+	amendment := announced("amendment", 1, "common.close")
+	waiting := voteRow(func(r *votes.VoteRow) {
+		r.Vote = "resolution"
+		r.State = meeting.Prepared
+	})
 	c, _ := showChairPanel(t, &fakeVotePanelActions{view: votesView(waiting, amendment)}, lightTheme, tabletSize, nil)
 	if s := c.Status("resolution"); s.Text != waiting.Question || s.AnnouncedText != i18n.T("common.close") {
 		t.Errorf("before the resolution: %+v", s)
@@ -79,7 +95,8 @@ func TestVotePageShowsALostConnection(t *testing.T) {
 	c, canvas := showChairPanel(t, actions, lightTheme, tabletSize, nil)
 	c.OpenVotePage(row.VoteRef)
 	actions.view.Status.ConnState = session.ConnOffline
-	if c.showCommandResult(nil); !showsText(canvas, i18n.T("state.offline_short")) {
+	c.showCommandResult(nil)
+	if !showsText(canvas, i18n.T("state.offline_short")) {
 		t.Error("the count looks current")
 	}
 }

@@ -196,7 +196,10 @@ func TestChairRunsAVote(t *testing.T) {
 			c.Refresh()
 			c.stack.Refresh()
 		}
-		step("vote.chair.pose", voteRow(func(r *votes.VoteRow) { r.State, r.CanOpen = meeting.QuestionDisplayed, true }))
+		step("vote.chair.pose", voteRow(func(r *votes.VoteRow) {
+			r.State = meeting.QuestionDisplayed
+			r.CanOpen = true
+		}))
 		findAll[*widget.Card](canvas)[2].OnTapped()
 		uitest.TapText(canvas, i18n.T("attendance.left"))
 		step("vote.chair.open", openVoteRow())
@@ -327,11 +330,13 @@ func TestOtherVotesDoNotRebuildBallot(t *testing.T) {
 	if b.choiceButtons[0] != shown || b.view.Vote != "v1" || !slices.Contains(b.selection, 1) {
 		t.Error("what was filled in is gone")
 	}
-	if b.toggleChoice(0); len(b.selection) != 2 {
+	b.toggleChoice(0)
+	if len(b.selection) != 2 {
 		t.Errorf("marks %v", b.selection)
 	}
 	b.toggleChoice(2)
-	if b.toggleChoice(3); len(b.selection) != 3 {
+	b.toggleChoice(3)
+	if len(b.selection) != 3 {
 		t.Errorf("more than allowed: %v", b.selection)
 	}
 }
@@ -390,10 +395,12 @@ func TestListOfVotesCountsDown(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(openVoteRow())}
 	c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 	c.OpenAllVotes()
-	frozen, later := clock.Now, uitest.In(10*time.Second)
+	frozen := clock.Now
+	later := uitest.In(10 * time.Second)
 	defer func() { clock.Now = frozen }()
 	clock.Now = func() time.Time { return later }
-	if c.stack.Refresh(); !showsText(canvas, i18n.T("vote.left", "1:15")) {
+	c.stack.Refresh()
+	if !showsText(canvas, i18n.T("vote.left", "1:15")) {
 		t.Error("the list does not show the time that is left")
 	}
 }

@@ -67,7 +67,8 @@ func (d *SecretaryPanel) Close() { d.chairPanel.Close() }
 // Refresh shows the votes of an item and reports whether anything was rebuilt.
 func (d *SecretaryPanel) Refresh(meetingID string, item agenda.ItemRow) bool {
 	before := d.item.Documents
-	d.meetingID, d.item = meetingID, item
+	d.meetingID = meetingID
+	d.item = item
 	if f := d.lastForm; f != nil && d.stack.Top().Object == f.page {
 		f.followDocuments(before)
 	}
@@ -136,7 +137,8 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 	if len(rows) < d.view.Total {
 		links.Add(widget.NewButton(i18n.T("vote.chair.all", d.view.Total), widget.ButtonPlain, d.chairPanel.OpenAllVotes).WithIcon(icons.List))
 	}
-	if objects = append(objects, links); d.lastErr != nil {
+	objects = append(objects, links)
+	if d.lastErr != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(d.lastErr), i18n.T("common.close"), func() { d.showCommandResult(nil) }))
 	}
 	return widget.Column(4, objects...)

@@ -132,7 +132,8 @@ func (b *Ballot) downloadOpinionForm() {
 	at := b.view.VoteRef
 	onDone := b.lifecycle.MainThreadCallback(func(err error) {
 		if b.view.VoteRef == at {
-			b.lastErr, b.opinionFormSaved = err, err == nil
+			b.lastErr = err
+			b.opinionFormSaved = err == nil
 			b.Refresh()
 		}
 	})

@@ -24,8 +24,15 @@ import (
 // see.
 func talliedOpinionRow() votes.VoteRow {
 	r := sentOpinionRow()
-	r.State, r.UserManagesVote, r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel, r.Question = meeting.Tallied, true, false, false, false, false, opinionBallot().Question
-	r.CanAnnounce, r.ItemNumber = true, "7a"
+	r.State = meeting.Tallied
+	r.UserManagesVote = true
+	r.CanClose = false
+	r.CanExtend = false
+	r.CanRemind = false
+	r.CanCancel = false
+	r.Question = opinionBallot().Question
+	r.CanAnnounce = true
+	r.ItemNumber = "7a"
 	p := committeePoll(poll.NamesShownAfterResult)
 	p.Options = poll.StandardAnswers(poll.AnswerSetOpinion, true)
 	all := map[poll.PersonID]poll.Ballot{}
@@ -50,7 +57,8 @@ func (s *fakeFileSaver) save(name string, data []byte, done func(error)) {
 }
 
 func TestDownloadOpinionDocuments(t *testing.T) {
-	o, stored := &fakeVotePanelActions{view: votesView(talliedOpinionRow())}, &fakeFileSaver{}
+	o := &fakeVotePanelActions{view: votesView(talliedOpinionRow())}
+	stored := &fakeFileSaver{}
 	c, canvas := showChairPanel(t, o, lightTheme, tabletSize, stored.save)
 	c.OpenVotePage(talliedOpinionRow().VoteRef)
 	tapButton(t, canvas, "vote.ahead.summary")
@@ -77,7 +85,9 @@ func TestDownloadOpinionDocuments(t *testing.T) {
 
 func TestOnlyVoteOrganizerDownloadsOthersForms(t *testing.T) {
 	r := talliedOpinionRow()
-	r.UserManagesVote, r.ResultIsPublic, r.State = false, true, meeting.Announced
+	r.UserManagesVote = false
+	r.ResultIsPublic = true
+	r.State = meeting.Announced
 	c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(r)}, lightTheme, tabletSize, (&fakeFileSaver{}).save)
 	c.OpenVotePage(r.VoteRef)
 	if hasButton(canvas, "vote.ahead.forms") || showsText(canvas, i18n.T("vote.ahead.tap_form")) {
@@ -89,13 +99,18 @@ func TestOnlyVoteOrganizerDownloadsOthersForms(t *testing.T) {
 // answered.
 func answeredOpinion() votes.BallotView {
 	return modifiedCopy(opinionBallot(), func(v *votes.BallotView) {
-		v.BallotState, v.MayVote, v.MayChangeBallot, v.OwnBallot, v.CountedAt = votes.BallotCounted, false, true, &poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ"}, ballotCountedAt
+		v.BallotState = votes.BallotCounted
+		v.MayVote = false
+		v.MayChangeBallot = true
+		v.OwnBallot = &poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ"}
+		v.CountedAt = ballotCountedAt
 		v.Item.Number = "3"
 	})
 }
 
 func TestDownloadOwnOpinionForm(t *testing.T) {
-	d, stored := &fakeBallotActions{views: []votes.BallotView{answeredOpinion()}}, &fakeFileSaver{}
+	d := &fakeBallotActions{views: []votes.BallotView{answeredOpinion()}}
+	stored := &fakeFileSaver{}
 	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	b.Open(answeredOpinion().VoteRef)
 	if hasButton(canvas, "vote.ahead.form") {
@@ -120,9 +135,18 @@ func TestDownloadOwnOpinionForm(t *testing.T) {
 // largeResultRow returns the result of an open vote with n voters.
 func largeResultRow(n int) votes.VoteRow {
 	r := openVoteRow()
-	r.State, r.UserManagesVote, r.ResultIsPublic, r.VotedCount, r.VoterCount, r.Question = meeting.Announced, true, true, n, n, "Thông qua chương trình phiên họp"
-	r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel = false, false, false, false
-	p, all := committeePoll(poll.NamesShownLive), map[poll.PersonID]poll.Ballot{}
+	r.State = meeting.Announced
+	r.UserManagesVote = true
+	r.ResultIsPublic = true
+	r.VotedCount = n
+	r.VoterCount = n
+	r.Question = "Thông qua chương trình phiên họp"
+	r.CanClose = false
+	r.CanExtend = false
+	r.CanRemind = false
+	r.CanCancel = false
+	p := committeePoll(poll.NamesShownLive)
+	all := map[poll.PersonID]poll.Ballot{}
 	roll := poll.VoterRoll{}
 	for i := range n {
 		roll.Members = append(roll.Members, poll.PersonID(fmt.Sprintf("p%04d", i)))
@@ -147,7 +171,9 @@ func TestLongNameListIsPaged(t *testing.T) {
 			t.Errorf("%q is not shown, or %q is", want, not)
 		}
 	}
-	first, later, last := sampleNames[0]+" 1", sampleNames[0]+" 51", sampleNames[4]+" 1000"
+	first := sampleNames[0] + " 1"
+	later := sampleNames[0] + " 51"
+	last := sampleNames[4] + " 1000"
 	shows(first, later)
 	tapButton(t, canvas, "list.next")
 	shows(later, first)
@@ -252,7 +278,8 @@ func TestDeskListsVotersInASearchableTable(t *testing.T) {
 }
 
 func TestDeskKeepsAVotersRowAfterTheirBallot(t *testing.T) {
-	mouse, row := lightTheme, openVoteRow()
+	mouse := lightTheme
+	row := openVoteRow()
 	mouse.Mouse = true
 	actions := &fakeVotePanelActions{view: votesView(row)}
 	c, canvas := showChairPanel(t, actions, mouse, fyne.NewSize(1366, 768), nil)
@@ -263,7 +290,8 @@ func TestDeskKeepsAVotersRowAfterTheirBallot(t *testing.T) {
 	row.NotYetVoted = row.NotYetVoted[1:]
 	actions.view = votesView(row)
 	c.showCommandResult(nil)
-	if rows := findAll[*table.Table](canvas)[0].Rows(); rows[1].Cells[0].Text != second || rows[0].Cells[2].Text != i18n.T("vote.desk.voted") {
+	rows := findAll[*table.Table](canvas)[0].Rows()
+	if rows[1].Cells[0].Text != second || rows[0].Cells[2].Text != i18n.T("vote.desk.voted") {
 		t.Errorf("%+v", rows)
 	}
 }

@@ -32,7 +32,10 @@ func (b *Ballot) keepDraftInMemory() {
 // resumeDraft restores the input of a vote, or starts with an empty ballot.
 func (b *Ballot) resumeDraft(v votes.BallotView) {
 	d, here := b.drafts[v.VoteRef]
-	b.step, b.selection, b.remarkField, b.storedOpinionDraft = d.step, d.selection, d.remarkField, ""
+	b.step = d.step
+	b.selection = d.selection
+	b.remarkField = d.remarkField
+	b.storedOpinionDraft = ""
 	b.seen = cmp.Or(d.seen, ballotsheet.NewSeen(len(v.Choices)))
 	b.lastDrawnModel = nil
 	b.lastErr = nil // it was about another vote
@@ -96,7 +99,8 @@ func (b *Ballot) restoreDraft(v votes.BallotView) {
 			return // the draft belongs to a different question
 		}
 	}
-	b.view, b.selection = v, o.Marks
+	b.view = v
+	b.selection = o.Marks
 	if o.Remark != "" {
 		b.createRemarkField(o.Remark)
 	}

@@ -20,7 +20,10 @@ import (
 
 // simulateMeetingEvents causes all kinds of meeting events while a ballot is being filled in.
 func simulateMeetingEvents(b *Ballot, actions *fakeBallotActions) {
-	other := modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Vote, v.VoteRef.Item = "other", "i9" })
+	other := modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
+		v.Vote = "other"
+		v.VoteRef.Item = "i9"
+	})
 	change := func(f func(v *votes.BallotView)) {
 		f(&actions.views[0])
 		b.Refresh()
@@ -32,9 +35,11 @@ func simulateMeetingEvents(b *Ballot, actions *fakeBallotActions) {
 	change(func(v *votes.BallotView) { v.ClosesAt = v.ClosesAt.Add(2 * time.Minute); v.VoterCount++ })
 	actions.views = slices.Insert(actions.views, 0, other)
 	b.Refresh()
-	actions.views[0].State, actions.views[0].MayVote = meeting.PollClosed, false
+	actions.views[0].State = meeting.PollClosed
+	actions.views[0].MayVote = false
 	b.Refresh()
-	actions.views[0].State, actions.views[0].Result = meeting.Announced, approvalResult(12, 3, 2)
+	actions.views[0].State = meeting.Announced
+	actions.views[0].Result = approvalResult(12, 3, 2)
 	b.Refresh()
 	i18n.SetLanguage(i18n.English)
 	b.Refresh()
@@ -169,7 +174,9 @@ func TestOlderResultsDoNotReappear(t *testing.T) {
 	d := &fakeBallotActions{}
 	b, _ := showBallot(t, d, lightTheme, tabletSize)
 	announce := func(i int) {
-		d.views[i].State, d.views[i].MayVote, d.views[i].Result = meeting.Announced, false, approvalResult(12, 3, 2)
+		d.views[i].State = meeting.Announced
+		d.views[i].MayVote = false
+		d.views[i].Result = approvalResult(12, 3, 2)
 		b.Refresh()
 	}
 	for i, id := range []meeting.VoteID{"a", "b", "c"} {
@@ -180,9 +187,11 @@ func TestOlderResultsDoNotReappear(t *testing.T) {
 		}
 		b.selectAndAskToConfirm([]int{0})
 		b.castBallot()
-		d.views[i].BallotState, d.views[i].MayVote = votes.BallotCounted, false
+		d.views[i].BallotState = votes.BallotCounted
+		d.views[i].MayVote = false
 		b.Refresh()
-		if b.dismiss(); b.isShown {
+		b.dismiss()
+		if b.isShown {
 			t.Fatalf("after %s there is %s", id, b.view.Vote)
 		}
 		if id == "a" {
@@ -194,7 +203,8 @@ func TestOlderResultsDoNotReappear(t *testing.T) {
 	if b.view.Vote != "c" || b.IsModal() {
 		t.Errorf("%s is told, over everything: %t", b.view.Vote, b.IsModal())
 	}
-	if b.dismiss(); b.isShown {
+	b.dismiss()
+	if b.isShown {
 		t.Errorf("%s came back", b.view.Vote)
 	}
 }

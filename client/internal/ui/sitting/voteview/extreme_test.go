@@ -29,12 +29,23 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 		}
 		return out
 	}
-	elect := modifiedCopy(electionBallot(), func(v *votes.BallotView) { v.Question, v.Choices = longWord, choicesOf(many()) })
-	grade := modifiedCopy(confidenceBallot(), func(v *votes.BallotView) { v.Question, v.Choices = longQuestion, choicesOf(many()) })
-	asked := modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Question, v.Mode, v.AllowsRemarks = longQuestion, poll.Secret, true })
+	elect := modifiedCopy(electionBallot(), func(v *votes.BallotView) {
+		v.Question = longWord
+		v.Choices = choicesOf(many())
+	})
+	grade := modifiedCopy(confidenceBallot(), func(v *votes.BallotView) {
+		v.Question = longQuestion
+		v.Choices = choicesOf(many())
+	})
+	asked := modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
+		v.Question = longQuestion
+		v.Mode = poll.Secret
+		v.AllowsRemarks = true
+	})
 	over := voteRow(func(r *votes.VoteRow) { *r = announcedVoteRow(); r.Question = longWord })
 	for i := range over.Result.NamedBallots {
-		over.Result.NamedBallots[i].Name, over.Result.NamedBallots[i].Remark = longName, longWord
+		over.Result.NamedBallots[i].Name = longName
+		over.Result.NamedBallots[i].Remark = longWord
 	}
 	ballot := func(v votes.BallotView, then func(*Ballot)) func(*testing.T, theme.Options, fyne.Size) fyne.Canvas {
 		return func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {

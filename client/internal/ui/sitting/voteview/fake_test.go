@@ -74,7 +74,8 @@ func sampleVoterRoll(members, absent int) poll.VoterRoll {
 	r := poll.VoterRoll{}
 	for i := range members {
 		id := poll.PersonID(fmt.Sprintf("p%02d", i))
-		r.Members, r.Voters = append(r.Members, id), append(r.Voters, id)
+		r.Members = append(r.Members, id)
+		r.Voters = append(r.Voters, id)
 		if i >= members-absent {
 			r.Absent = append(r.Absent, id)
 		}
@@ -101,7 +102,10 @@ func modifiedCopy(v votes.BallotView, change func(*votes.BallotView)) votes.Ball
 
 func ballotViewAfterVoting(state votes.BallotState, mode poll.Mode) votes.BallotView {
 	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
-		v.Mode, v.BallotState, v.MayVote, v.VotedCount = mode, state, false, 14
+		v.Mode = mode
+		v.BallotState = state
+		v.MayVote = false
+		v.VotedCount = 14
 		v.MayChangeBallot = mode != poll.Secret
 		v.OwnBallot = &poll.Ballot{Marks: []int{0}}
 		if state == votes.BallotCounted {
@@ -169,7 +173,10 @@ func choicesOf(options []poll.Option) (out []votes.Choice) {
 
 func electionBallot() votes.BallotView {
 	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
-		v.Method, v.Mode, v.MaxSelectedOptions, v.Choices = poll.ChooseMany, poll.Secret, 3, choicesOf(candidateOptions())
+		v.Method = poll.ChooseMany
+		v.Mode = poll.Secret
+		v.MaxSelectedOptions = 3
+		v.Choices = choicesOf(candidateOptions())
 		v.Question = "Bầu 3 đại biểu dự Hội nghị toàn quốc"
 		v.Threshold = poll.Poll{Method: poll.ChooseMany, Rule: poll.Rule{Base: poll.OfMembers, Need: poll.RequiredFraction{Num: 1, Den: 2, More: true}, Plurality: true}}.DescribeRequiredVotes(poll.VoterRoll{})
 	})
@@ -177,7 +184,9 @@ func electionBallot() votes.BallotView {
 
 func confidenceBallot() votes.BallotView {
 	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
-		v.Method, v.Mode, v.Choices = poll.Grade, poll.Secret, choicesOf(candidateOptions())[:3]
+		v.Method = poll.Grade
+		v.Mode = poll.Secret
+		v.Choices = choicesOf(candidateOptions())[:3]
 		v.Grades = nil
 		for _, g := range poll.ConfidenceGrades() {
 			v.Grades = append(v.Grades, votes.Choice{Label: g.LabelPhrase()})

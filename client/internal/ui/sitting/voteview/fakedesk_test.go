@@ -83,7 +83,8 @@ func (a *fakeVotePanelActions) Download(request protocol.Request[protocol.File],
 	done(protocol.File{Name: name, Data: []byte("data")}, a.err)
 }
 func (a *fakeVotePanelActions) PrepareVote(_ string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) error {
-	a.savedDeadline, a.savedForms = f.Deadline, append(a.savedForms, f)
+	a.savedDeadline = f.Deadline
+	a.savedForms = append(a.savedForms, f)
 	return a.record("prepare %s %s %s %s %q %v %d %d", item, vote, f.Template, f.Mode, f.Question, f.Options, f.Seats, f.TimeLimitSeconds)
 }
 func (a *fakeVotePanelActions) Rules() admin.RulesView                         { return a.rules }
@@ -106,36 +107,52 @@ func preparedVoteRow() votes.VoteRow {
 
 func voteRow(modify func(*votes.VoteRow)) votes.VoteRow {
 	r := preparedVoteRow()
-	r.CanShowQuestion, r.CanEdit, r.CanRemove = false, false, false
+	r.CanShowQuestion = false
+	r.CanEdit = false
+	r.CanRemove = false
 	modify(&r)
 	return r
 }
 
 func openVoteRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
-		r.State, r.HasDeadline, r.ClosesAt, r.VotedCount = meeting.AcceptingBallots, true, uitest.In(85*time.Second), 5
+		r.State = meeting.AcceptingBallots
+		r.HasDeadline = true
+		r.ClosesAt = uitest.In(85 * time.Second)
+		r.VotedCount = 5
 		r.NotYetVoted = testVoters(0, 1)[:3]
-		r.CanRemind, r.CanExtend, r.CanClose = true, true, true
+		r.CanRemind = true
+		r.CanExtend = true
+		r.CanClose = true
 	})
 }
 
 // closingSecretVoteRow returns a secret vote that was closed while two ballots had not yet reached the server.
 func closingSecretVoteRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
-		r.State, r.Mode, r.VotedCount, r.BallotsReceived = meeting.PollClosed, poll.Secret, 8, 6
+		r.State = meeting.PollClosed
+		r.Mode = poll.Secret
+		r.VotedCount = 8
+		r.BallotsReceived = 6
 	})
 }
 
 func talliedVoteRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
-		r.State, r.Mode, r.Result = meeting.Tallied, poll.Secret, tiedResult()
+		r.State = meeting.Tallied
+		r.Mode = poll.Secret
+		r.Result = tiedResult()
 		r.CanAnnounce, r.CanRepeat = true, true
 	})
 }
 
 func announcedVoteRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
-		r.State, r.Result, r.ResultIsPublic, r.CanRepeat, r.CanCancel = meeting.Announced, approvalResult(12, 3, 2), true, true, false
+		r.State = meeting.Announced
+		r.Result = approvalResult(12, 3, 2)
+		r.ResultIsPublic = true
+		r.CanRepeat = true
+		r.CanCancel = false
 		for i, n := range sampleNames {
 			r.Result.NamedBallots = append(r.Result.NamedBallots, votes.VoterWithChoice{Name: n, Choice: []poll.Phrase{sampleStandardChoices()[i%3].Label}})
 		}
@@ -149,7 +166,8 @@ func votesView(rows ...votes.VoteRow) votes.VoteListView {
 
 func (a *fakeVotePanelActions) ItemVotes(_ string, item meeting.ItemID) votes.VoteListView {
 	v := a.view
-	v.Total, v.Votes = len(v.Votes), slices.DeleteFunc(slices.Clone(v.Votes), func(r votes.VoteRow) bool { return r.Item != cmp.Or(item, v.CurrentItem) })
+	v.Total = len(v.Votes)
+	v.Votes = slices.DeleteFunc(slices.Clone(v.Votes), func(r votes.VoteRow) bool { return r.Item != cmp.Or(item, v.CurrentItem) })
 	return v
 }
 

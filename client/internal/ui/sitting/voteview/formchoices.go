@@ -31,9 +31,11 @@ func (v *voteForm) document() (d agenda.DocumentRow, ok bool) {
 // documentSection selects the document and the page that the vote is about. It returns nil if the item has no
 // documents.
 func (v *voteForm) documentSection() []fyne.CanvasObject {
-	ids, options := []meeting.DocumentID{""}, input.MenuLabels(i18n.T("vote.desk.no_document"))
+	ids := []meeting.DocumentID{""}
+	options := input.MenuLabels(i18n.T("vote.desk.no_document"))
 	for _, d := range v.secretaryPanel.item.Documents {
-		ids, options = append(ids, d.ID), append(options, input.MenuOption{Label: d.Title, Detail: i18n.N("agenda.pages", d.PageCount)})
+		ids = append(ids, d.ID)
+		options = append(options, input.MenuOption{Label: d.Title, Detail: i18n.N("agenda.pages", d.PageCount)})
 	}
 	if len(ids) == 1 {
 		return nil
@@ -147,7 +149,8 @@ func (v *voteForm) buildAnswerSetSelector() fyne.CanvasObject {
 
 // voterSection selects who may vote, and shows whether stand-ins have a vote.
 func (v *voteForm) voterSection() []fyne.CanvasObject {
-	c, people := v.form.Settings, v.eligibleVoters()
+	c := v.form.Settings
+	people := v.eligibleVoters()
 	kinds := []meeting.Electors{meeting.Members, meeting.Everybody, meeting.NamedElectors}
 	labels := make([]string, len(kinds))
 	for i, k := range kinds {
@@ -204,7 +207,8 @@ func (v *voteForm) allOnOffSettings() []onOffSetting {
 	if v.form.IsManual && !v.form.Template.IsWrittenOpinion() {
 		return nil
 	}
-	c, open := v.form.Settings, v.form.Mode != poll.Secret
+	c := v.form.Settings
+	open := v.form.Mode != poll.Secret
 	return []onOffSetting{
 		{"vote.desk.changes", &c.AllowChanges, open},
 		{"vote.desk.remarks", &c.AllowRemarks, open},
@@ -220,9 +224,11 @@ func (v *voteForm) buildOnOffSettings() fyne.CanvasObject {
 		if !s.isSupported {
 			continue
 		}
-		icon, kind := icons.Square, widget.ButtonPlain
+		icon := icons.Square
+		kind := widget.ButtonPlain
 		if *s.value {
-			icon, kind = icons.Check, widget.ButtonTinted
+			icon = icons.Check
+			kind = widget.ButtonTinted
 		}
 		buttons = append(buttons, widget.NewButton(i18n.T(s.labelTranslationKey), kind, func() {
 			*s.value = !*s.value
@@ -242,7 +248,8 @@ func (v *voteForm) readAdvancedSettings(f *votes.VoteForm) bool {
 		return false
 	}
 	if !ok {
-		f.Document, f.Page = "", 0
+		f.Document = ""
+		f.Page = 0
 	} else if page, fits := parsePageNumber(v.pageNumberField.Text(), d.PageCount); fits {
 		f.Page = page
 	} else {
@@ -262,7 +269,8 @@ func (v *voteForm) readAdvancedSettings(f *votes.VoteForm) bool {
 
 // parsePageNumber parses a page number. An empty text returns 0, which means the whole document.
 func parsePageNumber(text string, pages int) (page int, ok bool) {
-	if text = strings.TrimSpace(text); text == "" {
+	text = strings.TrimSpace(text)
+	if text == "" {
 		return 0, true
 	}
 	page, err := strconv.Atoi(text)

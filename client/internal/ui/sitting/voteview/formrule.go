@@ -42,7 +42,8 @@ func (v *voteForm) ruleSection() []fyne.CanvasObject {
 // describes the default rule of the vote's template.
 func (v *voteForm) ruleOption(id roster.RuleID) (option input.MenuOption) {
 	if id == "" {
-		option.Label, option.Detail = i18n.T("vote.desk.rule_of_kind"), translatePhrase(v.form.Template.Threshold())
+		option.Label = i18n.T("vote.desk.rule_of_kind")
+		option.Detail = translatePhrase(v.form.Template.Threshold())
 		if v.secretaryPanel.view.BodyDoubt != meeting.NoBody { // the law is about the decisions of a body
 			option.Detail = i18n.Join("\n", option.Detail, translatePhrase(v.form.Template.RuleCitation()))
 		}
@@ -51,12 +52,14 @@ func (v *voteForm) ruleOption(id roster.RuleID) (option input.MenuOption) {
 	own := v.secretaryPanel.committeeRules().CustomRules
 	if i := slices.IndexFunc(own, func(r admin.RuleRow) bool { return r.Rule.ID == id }); i >= 0 {
 		r := own[i]
-		option.Label, option.Detail = r.Rule.Name, i18n.Join("\n", translatePhrase(r.SourceCitation), upperFirst(translatePhrase(r.Threshold)))
+		option.Label = r.Rule.Name
+		option.Detail = i18n.Join("\n", translatePhrase(r.SourceCitation), upperFirst(translatePhrase(r.Threshold)))
 		return option
 	}
 	// The rule was removed from the room, but the vote has its own copy.
 	f := v.form.SavedRule
-	option.Label, option.Detail = f.Source, i18n.Join("\n", upperFirst(translatePhrase(f.Need.Phrase(f.Base))), i18n.T("vote.desk.rule_gone"))
+	option.Label = f.Source
+	option.Detail = i18n.Join("\n", upperFirst(translatePhrase(f.Need.Phrase(f.Base))), i18n.T("vote.desk.rule_gone"))
 	return option
 }
 

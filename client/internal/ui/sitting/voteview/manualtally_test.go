@@ -43,7 +43,10 @@ func showOfHandsTally() votes.ManualTallyView {
 // paperElectionTally returns the form for an election with paper ballots.
 func paperElectionTally() votes.ManualTallyView {
 	f := showOfHandsTally()
-	f.Method, f.Mode, f.Choices, f.MaxSelectedOptions = poll.ChooseMany, poll.Secret, choicesOf(candidateOptions()), 3
+	f.Method = poll.ChooseMany
+	f.Mode = poll.Secret
+	f.Choices = choicesOf(candidateOptions())
+	f.MaxSelectedOptions = 3
 	f.Poll.Mode = poll.Secret
 	return f
 }
@@ -51,7 +54,10 @@ func paperElectionTally() votes.ManualTallyView {
 // paperConfidenceTally returns the form for a vote of confidence with paper ballots.
 func paperConfidenceTally() votes.ManualTallyView {
 	f := paperElectionTally()
-	f.Method, f.Choices, f.Grades, f.MaxSelectedOptions = poll.Grade, f.Choices[:3], confidenceBallot().Grades, 1
+	f.Method = poll.Grade
+	f.Choices = f.Choices[:3]
+	f.Grades = confidenceBallot().Grades
+	f.MaxSelectedOptions = 1
 	return f
 }
 
@@ -71,7 +77,9 @@ func manualTallyRow() votes.VoteRow {
 
 func correctedTallyRow() votes.VoteRow {
 	r := announcedVoteRow()
-	r.CloseCause, r.CanCorrectTally, r.CorrectionCount = meeting.ClosedByManualTally, true, 1
+	r.CloseCause = meeting.ClosedByManualTally
+	r.CanCorrectTally = true
+	r.CorrectionCount = 1
 	return r
 }
 
@@ -172,7 +180,8 @@ func TestManualTallyRemembersChairmanVote(t *testing.T) {
 
 func TestCorrectionNeedsAReason(t *testing.T) {
 	view := showOfHandsTally()
-	view.IsCorrection, view.CurrentTally = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
+	view.IsCorrection = true
+	view.CurrentTally = &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
 	o := &fakeVotePanelActions{view: votesView(correctedTallyRow()), manualTally: view}
 	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 	chair.OpenVotePage(correctedTallyRow().VoteRef)
@@ -208,7 +217,8 @@ func TestRefusedTallyKeepsInput(t *testing.T) {
 func TestManualTallyScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	again := showOfHandsTally()
-	again.IsCorrection, again.CurrentTally = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
+	again.IsCorrection = true
+	again.CurrentTally = &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
 	for _, p := range []struct {
 		name     string
 		view     votes.ManualTallyView
@@ -248,7 +258,8 @@ func TestCorrectingAnyCountClearsTheSumError(t *testing.T) {
 	tapButton(t, canvas, "vote.figures.enter")
 	fillFields(canvas, "13", "3", "2")
 	tapButton(t, canvas, "common.save")
-	if fillFields(canvas, "12"); showsText(canvas, i18n.T("vote.figures.more_than_there", 18, 17)) {
+	fillFields(canvas, "12")
+	if showsText(canvas, i18n.T("vote.figures.more_than_there", 18, 17)) {
 		t.Error("the old total is still shown")
 	}
 }

@@ -27,7 +27,8 @@ var templatesForPeople = map[meeting.VoteKind]votes.Template{
 
 // kindSection selects what the vote decides.
 func (v *voteForm) kindSection() fyne.CanvasObject {
-	all, chosen := v.form.Template.Kinds(), v.form.EffectiveKind()
+	all := v.form.Template.Kinds()
+	chosen := v.form.EffectiveKind()
 	labels := make([]string, len(all))
 	for i, k := range all {
 		labels[i] = i18n.T("vote.kind." + string(k))
@@ -180,7 +181,8 @@ func repeatLabelKey(vote votes.VoteRow) string {
 func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
 	people := c.actions.PossibleTellers(vote.VoteRef)
 	command := meeting.AppointTellers{Item: vote.Item, Vote: vote.Vote, Head: vote.HeadTeller}
-	isChosen, headField := map[meeting.PersonID]bool{}, pane.NewComponent()
+	isChosen := map[meeting.PersonID]bool{}
+	headField := pane.NewComponent()
 	for _, p := range vote.Tellers {
 		isChosen[p.ID] = true
 	}
@@ -190,7 +192,8 @@ func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
 		command.People = nil
 		for _, p := range people {
 			if isChosen[p.ID] {
-				command.People, names = append(command.People, p.ID), append(names, p.Name)
+				command.People = append(command.People, p.ID)
+				names = append(names, p.Name)
 			}
 		}
 		if wasEmpty && len(command.People) == 1 { // the head is usually named first
@@ -201,7 +204,8 @@ func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
 			command.Head = ""
 		}
 		headField.RebuildIfChanged(command.People, func() fyne.CanvasObject {
-			ids, labels := append([]meeting.PersonID{""}, command.People...), append([]string{i18n.T("vote.chair.no_head_teller")}, names...)
+			ids := append([]meeting.PersonID{""}, command.People...)
+			labels := append([]string{i18n.T("vote.chair.no_head_teller")}, names...)
 			return input.NewDropDown(i18n.T("vote.chair.head_teller"), input.MenuLabels(labels...), head+1, func(i int) { command.Head = ids[i] })
 		})
 	}

@@ -13,7 +13,8 @@ import (
 
 func electionRoundRow() votes.VoteRow {
 	r := announcedVoteRow()
-	r.Result.NamedBallots, r.Result.InvalidCount = nil, 1
+	r.Result.NamedBallots = nil
+	r.Result.InvalidCount = 1
 	r.VoteInMatter = votes.VoteInMatter{Kind: meeting.Election, EarlierRounds: 1, Tellers: testEligibleVoters().People[:2], CanAnnul: true,
 		CanAppointTellers: true, Elected: poll.Phrase{Key: "vote.matter.elected_some", Args: []any{"Lê Văn Giáp", 1}}}
 	return r
@@ -58,8 +59,11 @@ func TestAmendmentNeedsItsDraft(t *testing.T) {
 
 func TestChairSeesTheCandidatesAndTheRecusedBeforeARound(t *testing.T) {
 	r := electionRoundRow()
-	r.State, r.Result, r.RecusedNames = meeting.Prepared, nil, []string{"Phan Thị Hiền"}
-	r.Method, r.Choices = poll.ChooseMany, electionBallot().Choices[:1]
+	r.State = meeting.Prepared
+	r.Result = nil
+	r.RecusedNames = []string{"Phan Thị Hiền"}
+	r.Method = poll.ChooseMany
+	r.Choices = electionBallot().Choices[:1]
 	c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(r)}, lightTheme, tabletSize, nil)
 	c.OpenVotePage(r.VoteRef)
 	candidates := i18n.T("vote.desk.options") + ": " + translatePhrase(r.Choices[0].Label)
@@ -73,7 +77,9 @@ func TestChairSeesTheCandidatesAndTheRecusedBeforeARound(t *testing.T) {
 func TestMinimizedBallotReportsAnAnnulment(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{newlyOpenedBallot()}}
 	b, canvas := showBallot(t, d, lightTheme, tabletSize)
-	d.views[0].State, d.views[0].MayVote, d.views[0].Question = meeting.Annulled, false, "Thông qua chương trình"
+	d.views[0].State = meeting.Annulled
+	d.views[0].MayVote = false
+	d.views[0].Question = "Thông qua chương trình"
 	b.minimized = true
 	b.Refresh()
 	if want := i18n.T("vote.state.annulled") + ": Thông qua chương trình"; !showsText(canvas, want) {
@@ -89,7 +95,8 @@ func TestManualVoteAppearsOnDevicesOnlyWithItsResult(t *testing.T) {
 		t.Error("a ballot is shown")
 	}
 	d.views[0] = announced
-	if b.Refresh(); !b.IsShown() || b.IsModal() {
+	b.Refresh()
+	if !b.IsShown() || b.IsModal() {
 		t.Error("the result is not shown as a banner")
 	}
 }

@@ -51,13 +51,15 @@ func newNameList(gap float32) *nameList { return &nameList{gap: gap} }
 // Object returns the list with the given rows. A short list has no search field or pager.
 func (l *nameList) Object(rows []nameRow) fyne.CanvasObject {
 	if len(rows) <= namesPerPage {
-		l.searchField, l.firstShownRowIndex = nil, 0
+		l.searchField = nil
+		l.firstShownRowIndex = 0
 		return widget.Column(l.gap, canvasObjectsOfRows(rows)...)
 	}
 	l.rows = rows
 	if l.searchField == nil || l.table != nil {
 		l.table = nil // the density has changed
-		l.searchField, l.component = input.NewSearchField("desk.find_name"), pane.NewComponent()
+		l.searchField = input.NewSearchField("desk.find_name")
+		l.component = pane.NewComponent()
 		l.searchField.OnChanged = func(string) { l.firstShownRowIndex = 0; l.show() }
 	}
 	l.show()
@@ -70,12 +72,14 @@ func (l *nameList) TableOrList(rows []nameRow, columns ...table.Column) fyne.Can
 		return l.Object(rows)
 	}
 	if l.table == nil || l.searchField == nil {
-		l.table, l.searchField = table.New(table.Column{}), input.NewSearchField("desk.find_name")
+		l.table = table.New(table.Column{})
+		l.searchField = input.NewSearchField("desk.find_name")
 		l.searchField.OnChanged = func(string) { l.fillTable(); refreshPageOf(l.table) }
 	}
 	l.rows = rows
 	l.table.SetColumns(append([]table.Column{{Title: i18n.T("desk.column_name"), Width: 170, Stretch: 1, Wraps: true}}, columns...)...)
-	if l.fillTable(); len(rows) <= namesPerPage && l.searchField.Text() == "" {
+	l.fillTable()
+	if len(rows) <= namesPerPage && l.searchField.Text() == "" {
 		return widget.NewTightPanel(l.table)
 	}
 	return widget.Column(8, l.searchField, widget.NewTightPanel(l.table))
@@ -84,10 +88,13 @@ func (l *nameList) TableOrList(rows []nameRow, columns ...table.Column) fyne.Can
 // KeepRows returns rows in the order of the last table, so that none moves under the pointer. A person who is no longer in
 // rows stays, without an action and with gone as the last cell. newNameList people are appended. Rows need at least one cell.
 func (l *nameList) KeepRows(rows []nameRow, gone func(id string) table.Cell) []nameRow {
-	out, indexByID := slices.Clone(l.rows), map[string]int{}
+	out := slices.Clone(l.rows)
+	indexByID := map[string]int{}
 	for i, r := range l.rows {
-		r.OnPress, r.Cells = nil, append(slices.Clone(r.Cells[:len(r.Cells)-1]), gone(r.ID))
-		out[i], indexByID[r.ID] = r, i
+		r.OnPress = nil
+		r.Cells = append(slices.Clone(r.Cells[:len(r.Cells)-1]), gone(r.ID))
+		out[i] = r
+		indexByID[r.ID] = i
 	}
 	for _, r := range rows {
 		if i, ok := indexByID[r.ID]; ok {

@@ -100,9 +100,12 @@ func (b *Ballot) Open(vote agenda.VoteRef) {
 	if b.isShown {
 		b.keepDraftInMemory()
 	}
-	b.isShown, b.minimized, b.lastErr = true, false, nil
+	b.isShown = true
+	b.minimized = false
+	b.lastErr = nil
 	b.resumeDraft(v)
-	b.opinionFormSaved, b.voterList = false, newNameList(8)
+	b.opinionFormSaved = false
+	b.voterList = newNameList(8)
 	if !v.MayVote {
 		b.step = stepBallotSent
 	}

@@ -25,8 +25,14 @@ var opinionDeadline = time.Date(2026, 11, 30, 17, 0, 0, 0, workday.VietnamTimeZo
 // opinionBallot returns a request for a written opinion.
 func opinionBallot() votes.BallotView {
 	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
-		v.Vote, v.IsWrittenOpinion, v.Deadline, v.HasDeadline, v.ClosesAt, v.Mode = "o1", true, opinionDeadline, true, uitest.In(72*time.Hour), poll.NamesShownAfterResult
-		v.Question, v.Choices = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc", nil
+		v.Vote = "o1"
+		v.IsWrittenOpinion = true
+		v.Deadline = opinionDeadline
+		v.HasDeadline = true
+		v.ClosesAt = uitest.In(72 * time.Hour)
+		v.Mode = poll.NamesShownAfterResult
+		v.Question = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc"
+		v.Choices = nil
 		for _, o := range poll.StandardAnswers(poll.AnswerSetOpinion, true) {
 			v.Choices = append(v.Choices, votes.Choice{Label: o.LabelPhrase(), Side: o.Side, RequiresRemark: o.Remark})
 		}
@@ -35,7 +41,10 @@ func opinionBallot() votes.BallotView {
 
 func sentOpinionRow() votes.VoteRow {
 	r := openVoteRow()
-	r.IsWrittenOpinion, r.Deadline, r.Mode, r.CanCancel = true, opinionDeadline, poll.NamesShownAfterResult, true
+	r.IsWrittenOpinion = true
+	r.Deadline = opinionDeadline
+	r.Mode = poll.NamesShownAfterResult
+	r.CanCancel = true
 	return r
 }
 
@@ -89,7 +98,10 @@ func TestOpinionDraftSurvivesRestart(t *testing.T) {
 		if len(d.TextsByName) != 0 {
 			t.Errorf("it was sent, and the device keeps %v", d.TextsByName)
 		}
-		secret := modifiedCopy(opinionBallot(), func(v *votes.BallotView) { v.Mode, v.Vote = poll.Secret, "o2" })
+		secret := modifiedCopy(opinionBallot(), func(v *votes.BallotView) {
+			v.Mode = poll.Secret
+			v.Vote = "o2"
+		})
 		d.views = []votes.BallotView{secret}
 		b, _ = showBallot(t, d, lightTheme, tabletSize)
 		b.selectAndAskToConfirm([]int{1})
@@ -130,21 +142,25 @@ func TestLiveVoteReplacesTheReceiptOfAnUnannouncedVote(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{newlyOpenedBallot()}}
 	d.views[0].Vote = "past"
 	b, _ := showBallot(t, d, lightTheme, tabletSize)
-	d.views[0].MayVote, d.views[0].BallotState = false, votes.BallotCounted
+	d.views[0].MayVote = false
+	d.views[0].BallotState = votes.BallotCounted
 	b.Refresh()
 	d.views[0].State = meeting.Tallied
-	if b.Refresh(); b.step != stepBallotSent || !b.IsModal() {
+	b.Refresh()
+	if b.step != stepBallotSent || !b.IsModal() {
 		t.Fatal("the receipt is not shown")
 	}
 	d.views = append(d.views, newlyOpenedBallot())
-	if b.Refresh(); b.view.Vote != "v1" || !b.IsModal() {
+	b.Refresh()
+	if b.view.Vote != "v1" || !b.IsModal() {
 		t.Error("the receipt hides a vote that was opened")
 	}
 }
 
 func TestLiveVoteReplacesDisplayedResult(t *testing.T) {
 	past := announcedBallot(approvalResult(12, 3, 2), votes.BallotListUnchecked)
-	past.Vote, past.Result.NamedBallots = "past", []votes.VoterWithChoice{{Name: sampleNames[0], Choice: []poll.Phrase{sampleStandardChoices()[0].Label}}}
+	past.Vote = "past"
+	past.Result.NamedBallots = []votes.VoterWithChoice{{Name: sampleNames[0], Choice: []poll.Phrase{sampleStandardChoices()[0].Label}}}
 	d := &fakeBallotActions{views: []votes.BallotView{past}}
 	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	b.Open(agenda.VoteRef{Vote: "none"})
@@ -168,7 +184,11 @@ func TestLiveVoteReplacesDisplayedResult(t *testing.T) {
 
 func TestSendOpinionRequestAndExtendByADay(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		before := voteRow(func(r *votes.VoteRow) { r.IsWrittenOpinion, r.Deadline, r.CanOpen = true, opinionDeadline, true })
+		before := voteRow(func(r *votes.VoteRow) {
+			r.IsWrittenOpinion = true
+			r.Deadline = opinionDeadline
+			r.CanOpen = true
+		})
 		o := &fakeVotePanelActions{view: votesView(before)}
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		c.OpenVotePage(before.VoteRef)
@@ -191,7 +211,8 @@ func TestSendOpinionRequestAndExtendByADay(t *testing.T) {
 func TestDeadlinesAreEndsOfWorkingDays(t *testing.T) {
 	now := time.Date(2026, 12, 30, 22, 15, 0, 0, workday.VietnamTimeZone)
 	all := deadlineOptions(nil, now, time.Time{})
-	if want := time.Date(2026, 12, 31, 17, 0, 0, 0, workday.VietnamTimeZone); len(all) != len(deadlineChoicesInWorkingDays) || !all[0].Equal(want) {
+	want := time.Date(2026, 12, 31, 17, 0, 0, 0, workday.VietnamTimeZone)
+	if len(all) != len(deadlineChoicesInWorkingDays) || !all[0].Equal(want) {
 		t.Errorf("offered %v", all)
 	}
 	if want := time.Date(2027, 1, 4, 17, 0, 0, 0, workday.VietnamTimeZone); !all[1].Equal(want) {

@@ -22,7 +22,8 @@ func TestBallotNamesItsMeetingAndDoesNotInterruptAnother(t *testing.T) {
 		{"written opinion of another meeting", opinionBallot(), true, false, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			c.view.MeetingTitle, c.view.UserInOtherSitting = "Phiên họp tháng 10", c.inOtherSitting
+			c.view.MeetingTitle = "Phiên họp tháng 10"
+			c.view.UserInOtherSitting = c.inOtherSitting
 			actions := &fakeBallotActions{views: []votes.BallotView{c.view}}
 			b, on := showBallot(t, actions, theme.Options{Mode: theme.Light}, fyne.NewSize(1024, 768))
 			if b.isShown != c.shown || b.minimized != c.asBanner {

@@ -96,9 +96,11 @@ func buildApprovalResultBar(result votes.VoteResult, largeText bool) []fyne.Canv
 
 // buildOptionCountLines shows each option's count as a share of the ballots cast.
 func buildOptionCountLines(result votes.VoteResult, largeText bool) []fyne.CanvasObject {
-	name, figure := widget.StyleStrong, widget.StyleCardTitle
+	name := widget.StyleStrong
+	figure := widget.StyleCardTitle
 	if largeText {
-		name, figure = widget.StyleHeading, widget.StyleHeading
+		name = widget.StyleHeading
+		figure = widget.StyleHeading
 	}
 	var lines []fyne.CanvasObject
 	for _, o := range result.OptionResults {
@@ -107,7 +109,8 @@ func buildOptionCountLines(result votes.VoteResult, largeText bool) []fyne.Canva
 		head := []fyne.CanvasObject{widget.NewText(o.Label.Render(i18n.T), name)}
 		stretch := 0
 		if o.Won {
-			head, stretch = append([]fyne.CanvasObject{widget.NewIcon(icons.CircleCheck, theme.PositiveColor, 26)}, head...), 1
+			head = append([]fyne.CanvasObject{widget.NewIcon(icons.CircleCheck, theme.PositiveColor, 26)}, head...)
+			stretch = 1
 		}
 		head = append(head, widget.NewText(strconv.Itoa(o.VoteCount), figure))
 		lines = append(lines, widget.Column(4, widget.Row(10, stretch, head...), bar))
@@ -162,19 +165,31 @@ func buildGradeResultLines(result votes.VoteResult, onProjector bool) []fyne.Can
 
 // buildVoteOutcomePanel states the outcome in one sentence, with the rule that applied.
 func buildVoteOutcomePanel(result votes.VoteResult, largeText bool) fyne.CanvasObject {
-	color, fill, icon := theme.SecondaryTextColor, theme.GreyBackground, icons.Info
+	color := theme.SecondaryTextColor
+	fill := theme.GreyBackground
+	icon := icons.Info
 	switch result.Verdict {
 	case poll.Passed:
-		color, fill, icon = theme.PositiveColor, theme.PositiveBackground, icons.CircleCheck
+		color = theme.PositiveColor
+		fill = theme.PositiveBackground
+		icon = icons.CircleCheck
 	case poll.Failed:
-		color, fill, icon = theme.NegativeColor, theme.NegativeBackground, icons.X
+		color = theme.NegativeColor
+		fill = theme.NegativeBackground
+		icon = icons.X
 	case poll.Undecided:
-		color, fill, icon = theme.NoticeColor, theme.NoticeBackground, icons.TriangleAlert
+		color = theme.NoticeColor
+		fill = theme.NoticeBackground
+		icon = icons.TriangleAlert
 	case poll.NonBinding:
 	}
-	head, sentence, side := widget.StyleHeading, widget.StyleBody, float32(32)
+	head := widget.StyleHeading
+	sentence := widget.StyleBody
+	side := float32(32)
 	if largeText {
-		head, sentence, side = widget.StyleLargeNumber, widget.StyleHeading, 48
+		head = widget.StyleLargeNumber
+		sentence = widget.StyleHeading
+		side = 48
 	}
 	objects := []fyne.CanvasObject{
 		widget.Row(12, 1, widget.NewIcon(icon, color, side), widget.NewText(strings.ToUpper(result.Headline.Render(i18n.T)), head.Colored(color))),

@@ -56,13 +56,19 @@ func TestBallotScreenshots(t *testing.T) {
 		then     func(*Ballot)
 	}{
 		{"open", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, nil},
-		{"not-checked-in", change(func(v *votes.BallotView) { v.MayVote, v.Obstacle = false, meeting.NotPresent }), phoneSize, i18n.Vietnamese, lightTheme, nil},
+		{"not-checked-in", change(func(v *votes.BallotView) {
+			v.MayVote = false
+			v.Obstacle = meeting.NotPresent
+		}), phoneSize, i18n.Vietnamese, lightTheme, nil},
 		{"open-en-dark", one(newlyOpenedBallot()), tabletSize, i18n.English, darkTheme, nil},
 		{"open-upright", one(newlyOpenedBallot()), portraitSize, i18n.Vietnamese, lightTheme, nil},
 		{"open-phone", one(newlyOpenedBallot()), phoneSize, i18n.Vietnamese, lightTheme, nil},
 		{"open-200", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, largeText, nil},
 		{"open-phone-200-en", one(newlyOpenedBallot()), phoneSize, i18n.English, largeText, nil},
-		{"secret-reminded", change(func(v *votes.BallotView) { v.Mode, v.ReminderCount = poll.Secret, 1 }), tabletSize, i18n.Vietnamese, lightTheme, nil},
+		{"secret-reminded", change(func(v *votes.BallotView) {
+			v.Mode = poll.Secret
+			v.ReminderCount = 1
+		}), tabletSize, i18n.Vietnamese, lightTheme, nil},
 		{"confirm", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.selectAndAskToConfirm([]int{0}) }},
 		{"confirm-secret-phone", change(func(v *votes.BallotView) { v.Mode = poll.Secret }), phoneSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.selectAndAskToConfirm([]int{1}) }},
 		{"confirm-remark-en", change(func(v *votes.BallotView) { v.AllowsRemarks = true }), tabletSize, i18n.English, lightTheme, func(b *Ballot) { b.selectAndAskToConfirm([]int{2}) }},
@@ -71,9 +77,15 @@ func TestBallotScreenshots(t *testing.T) {
 		{"counted-200", one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownLive)), tabletSize, i18n.Vietnamese, largeText, switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownLive))},
 		{"waiting", one(modifiedCopy(ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.NamesShownLive), func(v *votes.BallotView) { v.Status.ConnState = session.ConnOffline })), tabletSize, i18n.Vietnamese, lightTheme, nil},
 		{"waiting-phone-200", one(modifiedCopy(ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.Secret), func(v *votes.BallotView) { v.Status.ConnState = session.ConnOffline })), phoneSize, i18n.Vietnamese, largeText, nil},
-		{"late", one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownLive)), tabletSize, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotLate, poll.NamesShownLive), func(v *votes.BallotView) { v.State, v.MayChangeBallot = meeting.PollClosed, false }))},
+		{"late", one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownLive)), tabletSize, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotLate, poll.NamesShownLive), func(v *votes.BallotView) {
+			v.State = meeting.PollClosed
+			v.MayChangeBallot = false
+		}))},
 		{"away-en", one(newlyOpenedBallot()), tabletSize, i18n.English, lightTheme, switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotOnOtherDevice, poll.Secret), func(v *votes.BallotView) { v.OwnBallot = nil }))},
-		{"ended", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.State, v.MayVote = meeting.PollClosed, false }))},
+		{"ended", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
+			v.State = meeting.PollClosed
+			v.MayVote = false
+		}))},
 		{"election", one(electionBallot()), tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.toggleChoice(0); b.toggleChoice(2) }},
 		{"election-phone-200", one(electionBallot()), phoneSize, i18n.Vietnamese, largeText, nil},
 		{"confidence", one(confidenceBallot()), portraitSize, i18n.Vietnamese, lightTheme, nil},
@@ -95,7 +107,11 @@ func TestBallotScreenshots(t *testing.T) {
 }
 
 func announcedBallot(r *votes.VoteResult, check votes.BallotListCheck) votes.BallotView {
-	return modifiedCopy(ballotViewAfterVoting(votes.BallotCounted, poll.Secret), func(v *votes.BallotView) { v.State, v.Result, v.BallotListCheck = meeting.Announced, r, check })
+	return modifiedCopy(ballotViewAfterVoting(votes.BallotCounted, poll.Secret), func(v *votes.BallotView) {
+		v.State = meeting.Announced
+		v.Result = r
+		v.BallotListCheck = check
+	})
 }
 
 // switchToView returns a function that replaces the vote's view and refreshes the ballot.
@@ -116,7 +132,11 @@ func TestProjectorScreenshots(t *testing.T) {
 		return v
 	}
 	done := func(r *votes.VoteResult, mode poll.Mode) func(*votes.VoteOnProjector) {
-		return func(v *votes.VoteOnProjector) { v.State, v.Result, v.Mode = meeting.Announced, r, mode }
+		return func(v *votes.VoteOnProjector) {
+			v.State = meeting.Announced
+			v.Result = r
+			v.Mode = mode
+		}
 	}
 	for _, p := range []struct {
 		name     string
@@ -127,7 +147,10 @@ func TestProjectorScreenshots(t *testing.T) {
 	}{
 		{"hall-posed", shown(func(v *votes.VoteOnProjector) { v.State = meeting.QuestionDisplayed }), hall, i18n.Vietnamese, 1.6},
 		{"hall-polling", shown(func(*votes.VoteOnProjector) {}), hall, i18n.Vietnamese, 1.6},
-		{"hall-polling-en", shown(func(v *votes.VoteOnProjector) { v.HasDeadline, v.Mode = false, poll.Secret }), hall, i18n.English, 1.6},
+		{"hall-polling-en", shown(func(v *votes.VoteOnProjector) {
+			v.HasDeadline = false
+			v.Mode = poll.Secret
+		}), hall, i18n.English, 1.6},
 		{"hall-passed", shown(done(approvalResult(12, 3, 2), poll.Secret)), hall, i18n.Vietnamese, 1.6},
 		{"hall-failed-en", shown(done(approvalResult(9, 6, 2), poll.Secret)), hall, i18n.English, 1.6},
 		{"hall-equal", shown(done(tiedResult(), poll.Secret)), hall, i18n.Vietnamese, 1.6},

@@ -99,7 +99,8 @@ const (
 
 // projectorResult builds a result. Many options are paged, with the winners first and then by vote count.
 func projectorResult(result votes.VoteResult, sizeIndex, slideIndex int) []fyne.CanvasObject {
-	limit, big := maxProjectorOptions, sizeIndex < 2
+	limit := maxProjectorOptions
+	big := sizeIndex < 2
 	if len(result.Grades) > 0 {
 		limit = maxProjectorGradedOptions
 	}

@@ -47,7 +47,8 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 	}
 	s := Status{Vote: vote.VoteRef, Text: vote.Question, HasVacantSeats: hasVacantSeats(vote)}
 	if vote.State == meeting.Prepared && latest.State == meeting.Announced && latest.Result != nil {
-		s.Announced, s.AnnouncedText = latest.VoteRef, translatePhrase(latest.Result.Sentence)
+		s.Announced = latest.VoteRef
+		s.AnnouncedText = translatePhrase(latest.Result.Sentence)
 		s.HasVacantSeats = hasVacantSeats(latest)
 	}
 	switch {
@@ -57,7 +58,8 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 		if !vote.IsWrittenOpinion {
 			s.Turnout = float32(vote.VotedCount) / float32(max(vote.VoterCount, 1))
 		}
-		s.Text, s.ClosesAt = i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount), liveDeadline(vote)
+		s.Text = i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount)
+		s.ClosesAt = liveDeadline(vote)
 		if len(vote.NotYetVoted) == 0 && vote.VotedCount > 0 && vote.VotedCount < vote.VoterCount && !vote.IsWrittenOpinion {
 			s.Text = i18n.JoinWithDots(s.Text, i18n.T("vote.chair.rest_absent", vote.VoterCount-vote.VotedCount))
 		}
@@ -65,9 +67,11 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 			s.Text = i18n.JoinWithDots(s.Text, i18n.N("vote.chair.loading_count", vote.LoadingCount))
 		}
 	case vote.Obstacle != "":
-		s.Text, s.HasObstacle = obstacleText(vote), true
+		s.Text = obstacleText(vote)
+		s.HasObstacle = true
 	case vote.Result != nil:
-		s.Text, s.HasResult = translatePhrase(vote.Result.Sentence), true
+		s.Text = translatePhrase(vote.Result.Sentence)
+		s.HasResult = true
 		if vote.State == meeting.Tallied {
 			s.Figures = figuresText(*vote.Result)
 		}

@@ -62,7 +62,8 @@ func openTallyForm(host tallyHost, view votes.ManualTallyView) {
 	f.createFields()
 	title, yes := "vote.figures.enter", "common.save"
 	if view.IsCorrection {
-		title, yes = "vote.figures.correct", "vote.figures.correct"
+		title = "vote.figures.correct"
+		yes = "vote.figures.correct"
 	}
 	present := i18n.T("vote.figures.there", view.PresentCount-view.LeftCount)
 	if view.LeftCount > 0 {
@@ -169,7 +170,8 @@ func (f *form) createFields() {
 		f.invalidField = f.newCountField(i18n.T("vote.record.invalid"), before.Invalid)
 	}
 	if f.view.Mode == poll.Secret {
-		if f.issuedField = f.newCountField(i18n.T("vote.record.issued"), before.Issued); before.Issued == 0 {
+		f.issuedField = f.newCountField(i18n.T("vote.record.issued"), before.Issued)
+		if before.Issued == 0 {
 			f.issuedField.SetText("")
 		}
 		f.blankText = widget.NewText("", widget.StyleStrong)
@@ -367,7 +369,8 @@ func (f *form) save() {
 	figures, wrong := f.readTally()
 	reason := ""
 	if wrong == nil && f.reasonField != nil {
-		if reason = strings.TrimSpace(f.reasonField.Text()); reason == "" {
+		reason = strings.TrimSpace(f.reasonField.Text())
+		if reason == "" {
 			f.reasonField.SetError(i18n.T("chair.reason_needed"))
 			wrong = f.reasonField
 		}

@@ -69,7 +69,8 @@ func (f *form) updateGradeSums() {
 func (f *form) readGrades(out poll.ManualTally) (poll.ManualTally, *input.TextField) {
 	valid := out.Cast - out.Invalid - out.Blank
 	for _, row := range f.grades {
-		counts, sum := make([]int, len(row.fields)), 0
+		counts := make([]int, len(row.fields))
+		sum := 0
 		for g, field := range row.fields {
 			n, ok := parseCount(field)
 			if !ok || n > valid {

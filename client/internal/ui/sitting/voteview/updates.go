@@ -47,7 +47,8 @@ func (u *voteOutcomeTracker) update(actions BallotActions) {
 		wrong := v.BallotListCheck != p.ballotListCheck && hasWrongBallotList(v)
 		u.trackedVotes[at] = trackedVote{p.firstShownOrder, v.State, v.BallotListCheck}
 		if (ended || wrong) && p.firstShownOrder > newest {
-			newest, u.voteWithUnseenUpdate = p.firstShownOrder, at
+			newest = p.firstShownOrder
+			u.voteWithUnseenUpdate = at
 		}
 	}
 }

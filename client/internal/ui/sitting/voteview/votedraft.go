@@ -47,7 +47,8 @@ func (v *voteForm) storeDraft() {
 		return // the form is still being built
 	}
 	now := voteDraft{Before: v.voteJSONBeforeEditing, Form: v.form, Seats: v.seatCountField.Text(), Page: v.pageNumberField.Text()}
-	now.Form.Question, now.Form.Options = v.questionField.Text(), nil
+	now.Form.Question = v.questionField.Text()
+	now.Form.Options = nil
 	for _, o := range v.optionFields {
 		now.Form.Options = append(now.Form.Options, o.Text())
 	}

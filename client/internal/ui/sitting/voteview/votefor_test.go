@@ -19,7 +19,9 @@ import (
 // oralVoteRow returns a vote in which the secretary may enter ballots for members who state their choice aloud.
 func oralVoteRow() votes.VoteRow {
 	r := openVoteRow()
-	r.CanVoteOnBehalf, r.Choices, r.Mode = true, sampleStandardChoices(), poll.NamesShownAfterResult
+	r.CanVoteOnBehalf = true
+	r.Choices = sampleStandardChoices()
+	r.Mode = poll.NamesShownAfterResult
 	return r
 }
 
@@ -81,8 +83,10 @@ func TestOralVoteScreenshots(t *testing.T) {
 
 func TestVisibleEntryIsCorrectedWithoutAQuestion(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		row, who := oralVoteRow(), votes.VoterRow{ID: "late", Name: "Bùi Thị Mai"}
-		row.Mode, row.EnteredBallots = poll.NamesShownLive, []votes.EnteredBallot{{VoterRow: who, Choice: row.Choices[0].Label}}
+		row := oralVoteRow()
+		who := votes.VoterRow{ID: "late", Name: "Bùi Thị Mai"}
+		row.Mode = poll.NamesShownLive
+		row.EnteredBallots = []votes.EnteredBallot{{VoterRow: who, Choice: row.Choices[0].Label}}
 		o := &fakeVotePanelActions{view: votesView(row)}
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		c.OpenVotePage(row.VoteRef)

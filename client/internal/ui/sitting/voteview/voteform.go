@@ -195,7 +195,8 @@ func (v *voteForm) setTemplate(t votes.Template) {
 	}
 	choices := t.DefaultSettings(t.DefaultMode())
 	if v.form.Settings.Electors == meeting.NamedElectors {
-		choices.Electors, choices.NamedVoters = meeting.NamedElectors, v.form.Settings.NamedVoters
+		choices.Electors = meeting.NamedElectors
+		choices.NamedVoters = v.form.Settings.NamedVoters
 	}
 	if !slices.Contains(t.Kinds(), v.form.Kind) || t.NeedsOptions() || v.form.Template.NeedsOptions() {
 		v.isKindChosen = false
@@ -203,7 +204,9 @@ func (v *voteForm) setTemplate(t votes.Template) {
 	if t.NamesMajority() || v.form.Template.NamesMajority() {
 		v.form.Rule = v.secretaryPanel.defaultRule(t)
 	}
-	v.form.Template, v.form.Mode, v.form.Settings = t, t.DefaultMode(), &choices
+	v.form.Template = t
+	v.form.Mode = t.DefaultMode()
+	v.form.Settings = &choices
 	v.proposeKind()
 	for i, o := range v.optionFields {
 		o.SetLabel(v.optionLabel(i))

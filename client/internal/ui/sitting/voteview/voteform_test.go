@@ -99,7 +99,10 @@ func TestVoteFormOffersEverySetting(t *testing.T) {
 		{"about a page", resolutionForm(), func(c fyne.Canvas) {
 			pickFromList(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết")
 			findFieldByLabel(t, c, "vote.desk.page").SetText(" 3 ")
-		}, func(f *votes.VoteForm) { f.Document, f.Page = "d2", 3 }},
+		}, func(f *votes.VoteForm) {
+			f.Document = "d2"
+			f.Page = 3
+		}},
 		{"about a document", resolutionForm(), func(c fyne.Canvas) { pickFromList(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết") },
 			func(f *votes.VoteForm) { f.Document = "d2" }},
 		{"other answers", resolutionForm(), func(c fyne.Canvas) {
@@ -112,21 +115,31 @@ func TestVoteFormOffersEverySetting(t *testing.T) {
 			tapCard(t, c, sampleNames[0])
 			tapCard(t, c, sampleNames[4])
 		}, func(f *votes.VoteForm) {
-			f.Settings.Electors, f.Settings.NamedVoters = meeting.NamedElectors, []meeting.PersonID{"p3", "p4"}
+			f.Settings.Electors = meeting.NamedElectors
+			f.Settings.NamedVoters = []meeting.PersonID{"p3", "p4"}
 		}},
 		{"switches", resolutionForm(), func(c fyne.Canvas) {
 			for _, key := range []string{"vote.desk.changes", "vote.desk.remarks", "vote.desk.late", "vote.desk.auto_close"} {
 				tapButton(t, c, key)
 			}
 		}, func(f *votes.VoteForm) {
-			f.Settings.AllowChanges, f.Settings.AllowRemarks, f.Settings.AllowLateVoters, f.Settings.AutoClose = false, true, false, true
+			f.Settings.AllowChanges = false
+			f.Settings.AllowRemarks = true
+			f.Settings.AllowLateVoters = false
+			f.Settings.AutoClose = true
 		}},
 		{"time, without waiting", resolutionForm(), func(c fyne.Canvas) {
 			tapLabel(t, c, i18n.T("vote.desk.minutes", 3))
 			tapButton(t, c, "vote.desk.hold")
-		}, func(f *votes.VoteForm) { f.TimeLimitSeconds, f.Settings.WaitForDisconnected = 180, false }},
+		}, func(f *votes.VoteForm) {
+			f.TimeLimitSeconds = 180
+			f.Settings.WaitForDisconnected = false
+		}},
 		{"in secret", resolutionForm(), func(c fyne.Canvas) { tapButton(t, c, "vote.mode.secret") },
-			func(f *votes.VoteForm) { f.Mode, f.Settings.AllowChanges = poll.Secret, false }},
+			func(f *votes.VoteForm) {
+				f.Mode = poll.Secret
+				f.Settings.AllowChanges = false
+			}},
 		{"in secret and back", resolutionForm(), func(c fyne.Canvas) {
 			tapButton(t, c, "vote.mode.secret")
 			tapButton(t, c, "vote.mode.live")
@@ -137,8 +150,11 @@ func TestVoteFormOffersEverySetting(t *testing.T) {
 			tapCard(t, c, sampleNames[1])
 			pickFromList(t, c, "vote.template.resolution", "vote.template.straw")
 		}, func(f *votes.VoteForm) {
-			f.Template, f.Kind, f.Mode = meeting.TemplateStrawPoll, "", poll.NamesShownAfterResult
-			f.Settings.Electors, f.Settings.NamedVoters = meeting.NamedElectors, []meeting.PersonID{"p1"}
+			f.Template = meeting.TemplateStrawPoll
+			f.Kind = ""
+			f.Mode = poll.NamesShownAfterResult
+			f.Settings.Electors = meeting.NamedElectors
+			f.Settings.NamedVoters = []meeting.PersonID{"p1"}
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -200,7 +216,8 @@ func TestSecretVoteFormHidesSettingsThatRevealVoters(t *testing.T) {
 
 func TestVoteFormDropsRemovedDocument(t *testing.T) {
 	f := resolutionForm()
-	f.Document, f.Page = "gone", 3
+	f.Document = "gone"
+	f.Page = 3
 	sent, _, _ := submitForm(t, f, func(fyne.Canvas) {})
 	if len(sent) != 1 || sent[0].Document != "" || sent[0].Page != 0 {
 		t.Errorf("sent %+v", sent)
@@ -306,7 +323,8 @@ func TestVoteWithoutABodyWarnsFirst(t *testing.T) {
 	view := votesView()
 	view.BodyDoubt = meeting.NoBody
 	_, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: view}, lightTheme, tabletSize)
-	if tapButton(t, canvas, "vote.desk.add"); !showsText(canvas, warning) {
+	tapButton(t, canvas, "vote.desk.add")
+	if !showsText(canvas, warning) {
 		t.Error("the form does not warn")
 	}
 
@@ -358,9 +376,12 @@ func tapLabel(t *testing.T, c fyne.Canvas, label string) {
 func TestVoteFormScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	about := resolutionForm()
-	about.Document, about.Page, about.TimeLimitSeconds = "d1", 4, 180
+	about.Document = "d1"
+	about.Page = 4
+	about.TimeLimitSeconds = 180
 	named := votes.Template(meeting.TemplateResolution).DefaultSettings(poll.NamesShownLive)
-	named.Electors, named.NamedVoters = meeting.NamedElectors, []meeting.PersonID{"p0", "p2"}
+	named.Electors = meeting.NamedElectors
+	named.NamedVoters = []meeting.PersonID{"p0", "p2"}
 	chosen := about
 	chosen.Settings = &named
 	for _, p := range []struct {

@@ -22,7 +22,8 @@ const maxListedDisconnectedVoters = 6
 
 // OpenAllVotes opens the list of all votes of the meeting on top of the console.
 func (c *ChairPanel) OpenAllVotes() {
-	part, timeLeft := pane.NewSpaceFillingComponent(), newTimeLeftChip()
+	part := pane.NewSpaceFillingComponent()
+	timeLeft := newTimeLeftChip()
 	refresh := func() bool {
 		rows := c.actions.ListVotes(c.meetingID).Votes
 		for _, r := range rows {
@@ -34,7 +35,8 @@ func (c *ChairPanel) OpenAllVotes() {
 		part.RebuildIfChanged([]any{rows, device.ErrorCode(c.lastErr)}, func() fyne.CanvasObject { return c.buildVoteList(rows, timeLeft) })
 		return true
 	}
-	c.lastErr, c.successMessageTranslationKey = nil, ""
+	c.lastErr = nil
+	c.successMessageTranslationKey = ""
 	c.cachedVoteListButtons = map[voteListButtonCacheKey]*widget.Button{}
 	refresh()
 	c.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh, IsPanel: theme.HasMouseDensity()})

@@ -21,7 +21,10 @@ import (
 
 // copyVoteRowToAgendaItem returns a copy of the vote row r that belongs to the given agenda item.
 func copyVoteRowToAgendaItem(r votes.VoteRow, item meeting.ItemID, number, title string, vote meeting.VoteID) votes.VoteRow {
-	r.Item, r.ItemNumber, r.ItemTitle, r.Vote = item, number, title, vote
+	r.Item = item
+	r.ItemNumber = number
+	r.ItemTitle = title
+	r.Vote = vote
 	return r
 }
 
@@ -29,11 +32,17 @@ func copyVoteRowToAgendaItem(r votes.VoteRow, item meeting.ItemID, number, title
 func meetingVotes() []votes.VoteRow {
 	const budget, people = "Dự toán ngân sách địa phương năm 2027", "Công tác cán bộ"
 	posed := voteRow(func(r *votes.VoteRow) {
-		r.State, r.CanOpen, r.Question = meeting.QuestionDisplayed, true, "Thông qua Quy chế làm việc của Ủy ban nhân dân"
+		r.State = meeting.QuestionDisplayed
+		r.CanOpen = true
+		r.Question = "Thông qua Quy chế làm việc của Ủy ban nhân dân"
 	})
 	other := preparedVoteRow()
-	other.CanOpen, other.Question = true, "Thông qua kế hoạch năm 2027"
-	later := voteRow(func(r *votes.VoteRow) { r.Question, r.CanEdit = "Giới thiệu nhân sự bổ nhiệm", true })
+	other.CanOpen = true
+	other.Question = "Thông qua kế hoạch năm 2027"
+	later := voteRow(func(r *votes.VoteRow) {
+		r.Question = "Giới thiệu nhân sự bổ nhiệm"
+		r.CanEdit = true
+	})
 	return []votes.VoteRow{copyVoteRowToAgendaItem(announcedVoteRow(), "i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "v0"), copyVoteRowToAgendaItem(posed, "i2", "2", budget, "v1"), copyVoteRowToAgendaItem(other, "i2", "2", budget, "v2"),
 		copyVoteRowToAgendaItem(later, "i7", "7a", people, "v3")}
 }
@@ -77,7 +86,9 @@ func TestVoteListOpensWithOneTap(t *testing.T) {
 func TestOpeningVoteThatCannotPassNeedsConfirmation(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView(voteRow(func(r *votes.VoteRow) {
-			r.State, r.CanOpen, r.CannotPassReason = meeting.QuestionDisplayed, true, poll.LiteralPhrase("too few")
+			r.State = meeting.QuestionDisplayed
+			r.CanOpen = true
+			r.CannotPassReason = poll.LiteralPhrase("too few")
 		}))}
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		c.OpenAllVotes()
@@ -97,7 +108,8 @@ func TestVoteListOpensWithoutCurrentItemAndFromSecretaryPanel(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(meetingVotes()...)}
 	o.view.CurrentItem = ""
 	c, _ := showChairPanel(t, o, lightTheme, tabletSize, nil)
-	if c.OpenAllVotes(); c.VoteCount() != 4 || c.stack.Depth() != 1 {
+	c.OpenAllVotes()
+	if c.VoteCount() != 4 || c.stack.Depth() != 1 {
 		t.Error("the chair does not reach it")
 	}
 	d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
@@ -106,7 +118,8 @@ func TestVoteListOpensWithoutCurrentItemAndFromSecretaryPanel(t *testing.T) {
 		t.Error("the secretary does not reach it")
 	}
 	o.view = votesView()
-	if c.Refresh(); c.VoteCount() != 0 {
+	c.Refresh()
+	if c.VoteCount() != 0 {
 		t.Error("a list of nothing is offered")
 	}
 }
@@ -181,13 +194,15 @@ func TestSecretaryIsLedToTheRunningVote(t *testing.T) {
 		t.Fatalf("without a running vote, the next step is %q", step.Label)
 	}
 	o.view = votesView(openVoteRow())
-	if d.NextStep("m").Run(); d.stack.Depth() != 1 || !showsText(canvas, openVoteRow().Question) {
+	d.NextStep("m").Run()
+	if d.stack.Depth() != 1 || !showsText(canvas, openVoteRow().Question) {
 		t.Error("the step did not open the vote's page")
 	}
 }
 
 func TestDeskWarnsOfAdoptionWithoutDraft(t *testing.T) {
-	row, item := preparedVoteRow(), testItem()
+	row := preparedVoteRow()
+	item := testItem()
 	row.CanEdit = true
 	o := &fakeVotePanelActions{view: votesView(row)}
 	d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
@@ -195,8 +210,10 @@ func TestDeskWarnsOfAdoptionWithoutDraft(t *testing.T) {
 		documents       int
 		hasDraft, warns bool
 	}{{0, false, false}, {1, false, true}, {1, true, false}} {
-		item.Documents, o.view.Votes[0].AdoptsWithoutDraft = make([]agenda.DocumentRow, step.documents), !step.hasDraft
-		if d.Refresh("m", item); showsText(canvas, i18n.T("vote.desk.no_draft")) != step.warns {
+		item.Documents = make([]agenda.DocumentRow, step.documents)
+		o.view.Votes[0].AdoptsWithoutDraft = !step.hasDraft
+		d.Refresh("m", item)
+		if showsText(canvas, i18n.T("vote.desk.no_draft")) != step.warns {
 			t.Errorf("want %+v", step)
 		}
 	}

@@ -70,7 +70,8 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 // enteredBallotRows lists the entered ballots, so that a secretary can check and correct them.
 func (c *ChairPanel) enteredBallotRows(vote votes.VoteRow) (rows []nameRow) {
 	for _, e := range vote.EnteredBallots {
-		text, correct := i18n.Join(": ", i18n.T("vote.for.entered"), translatePhrase(e.Choice)), func() { c.openVoteOnBehalf(vote, e.VoterRow) }
+		text := i18n.Join(": ", i18n.T("vote.for.entered"), translatePhrase(e.Choice))
+		correct := func() { c.openVoteOnBehalf(vote, e.VoterRow) }
 		rows = append(rows, nameRow{ID: string(e.ID), Name: e.Name, Cells: []table.Cell{{Text: e.Position}, {Text: text}}, OnPress: correct,
 			Objects: func() []fyne.CanvasObject {
 				data := widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: e.Name, Subtitle: text, Compact: true, ShowChevron: true}

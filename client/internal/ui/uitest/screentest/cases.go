@@ -58,7 +58,9 @@ func AssertNotClipped(t *testing.T, cases []Case) {
 		t.Run(c.Name+" message", func(t *testing.T) { startCase(t, c).AssertMessagesDisturbNothing() })
 		for _, d := range uitest.Devices {
 			t.Run(c.Name+" "+d.String(), func(t *testing.T) {
-				c.Options.Preferences.Language, c.Options.Preferences.Scale, c.Size = d.Language, d.Scale, d.Sizes[0]
+				c.Options.Preferences.Language = d.Language
+				c.Options.Preferences.Scale = d.Scale
+				c.Size = d.Sizes[0]
 				s := startCase(t, c)
 				d.CheckLayout(t, s.Window.Canvas(), s.Update)
 			})
@@ -102,10 +104,12 @@ func (s *Harness) AssertMessagesDisturbNothing() {
 		}
 		check("toast", show)
 		shown := uitest.CountMessages(s.Window.Canvas())
-		if s.HideToast(); uitest.CountMessages(s.Window.Canvas()) != shown-1 {
+		s.HideToast()
+		if uitest.CountMessages(s.Window.Canvas()) != shown-1 {
 			t.Errorf("%v: the toast did not appear", size)
 		}
-		announcements, live := s.Fake.AnnouncementRows, liveConnections(reflect.ValueOf(s.Fake).Elem())
+		announcements := s.Fake.AnnouncementRows
+		live := liveConnections(reflect.ValueOf(s.Fake).Elem())
 		setConnections := func(state session.ConnState) {
 			for _, at := range live {
 				*at = state

@@ -176,7 +176,8 @@ func (f *Fake) ListedMeeting(id string) agenda.MeetingRow {
 }
 
 func (f *Fake) SetPIN(person meeting.PersonID, oldPIN, pin string, done func(error)) {
-	f.RequestedPINChanges, f.OnPINResult = append(f.RequestedPINChanges, string(person)+" "+oldPIN+" "+pin), done
+	f.RequestedPINChanges = append(f.RequestedPINChanges, string(person)+" "+oldPIN+" "+pin)
+	f.OnPINResult = done
 }
 
 func (f *Fake) SwitchRoom(room protocol.OtherRoom, id string, done func(error)) {
@@ -302,7 +303,8 @@ func (f *Fake) OrganizationUnits() []string { return f.OrganizationUnitNames }
 func (f *Fake) FindMoreMeetings() { f.record("find more") }
 
 func (f *Fake) FindMeetings(filter reader.MeetingFilter, query string) error {
-	f.MeetingSearchView.Phrase, f.MeetingSearchView.Filter = query, filter
+	f.MeetingSearchView.Phrase = query
+	f.MeetingSearchView.Filter = filter
 	return f.recordCommand("find %q in %d %q", query, filter.Year, filter.Kind+filter.Unit)
 }
 
@@ -337,7 +339,8 @@ func (f *Fake) InkAt(_ string, at agenda.Position) annotations.InkView {
 
 func (f *Fake) FileView(file reader.File, page int) reader.View {
 	v := file.View(page)
-	v.Status.ConnState, v.IsReadOnly = session.ConnLive, file.Meeting == ""
+	v.Status.ConnState = session.ConnLive
+	v.IsReadOnly = file.Meeting == ""
 	return v
 }
 
@@ -347,10 +350,12 @@ func (f *Fake) ViewAt(_ string, at agenda.Position) (v reader.View) {
 	for _, row := range all {
 		if row.Number == at.Place.Version && !at.IsZero() {
 			v = reader.File{Title: title, PageCount: row.PageCount}.View(at.Place.Page)
-			v.Position, v.DocumentHash = at, row.Hash
+			v.Position = at
+			v.DocumentHash = row.Hash
 		}
 	}
-	v.Phase, v.LastAllowedPage = f.ReaderView.Phase, f.ReaderView.LastAllowedPage
+	v.Phase = f.ReaderView.Phase
+	v.LastAllowedPage = f.ReaderView.LastAllowedPage
 	return v
 }
 
@@ -424,7 +429,8 @@ func (f *Fake) Download(_ string, variant session.DownloadVariant, out io.WriteC
 
 func (f *Fake) DownloadAll(_ string, folder annotations.DownloadFolder, onProgress func(annotations.DownloadProgress)) {
 	f.RecordedCommands = append(f.RecordedCommands, "take all home")
-	f.OnExportProgress, f.ExportFolder = onProgress, folder
+	f.OnExportProgress = onProgress
+	f.ExportFolder = folder
 }
 
 func (f *Fake) Import(_ string, file session.UploadFile, done func(annotations.ImportResult, error)) {

@@ -87,10 +87,12 @@ func (f *FakeOfficial) Rows(string) []officialdocs.Row {
 }
 
 func (f *FakeOfficial) Document(_ string, ref meeting.OfficialRef) officialdocs.View {
-	c, doc := f.meetingContext(), f.State.OfficialDocument(ref)
+	c := f.meetingContext()
+	doc := f.State.OfficialDocument(ref)
 	if _, takesPart := f.State.People[f.User]; !takesPart { // the device gets a notice instead of the meeting
 		notices := []protocol.OfficialNotice{{Kind: ref.Type, Key: ref.Key}}
-		c.State, c.View.Received = meeting.State{}, []protocol.MeetingSummary{{ID: c.ID, Title: f.State.Title, Official: notices}}
+		c.State = meeting.State{}
+		c.View.Received = []protocol.MeetingSummary{{ID: c.ID, Title: f.State.Title, Official: notices}}
 	}
 	return officialdocs.BuildView(c, ref, protocol.OfficialStatus{Document: doc,
 		Step: f.State.NextOfficialStep(f.User, ref, c.Now), Remarks: f.State.OfficialRemarks(f.User, ref),

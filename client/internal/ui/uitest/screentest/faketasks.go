@@ -142,11 +142,15 @@ func (f *Fake) StepAttachments(string) tasks.Attachments {
 
 func (f *Fake) HasWaitingStep() bool { return f.Attachments.SendPending }
 
-func (f *Fake) CancelSendStep(string) { f.Attachments.SendPending, f.SendAfterUploads = false, nil }
+func (f *Fake) CancelSendStep(string) {
+	f.Attachments.SendPending = false
+	f.SendAfterUploads = nil
+}
 
 func (f *Fake) SendStep(_ string, send func([]task.File) error) (bool, error) {
 	if slices.ContainsFunc(f.Attachments.Files, func(u desk.Upload) bool { return u.Stage != desk.UploadDone }) {
-		f.Attachments.SendPending, f.SendAfterUploads = true, send
+		f.Attachments.SendPending = true
+		f.SendAfterUploads = send
 		return true, nil
 	}
 	return false, send(make([]task.File, len(f.Attachments.Files)))

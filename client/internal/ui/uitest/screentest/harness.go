@@ -260,7 +260,8 @@ func (s *Harness) TapDialogButton(label string) {
 
 // uncoveredObjects returns root and its descendants, except those below a side panel.
 func uncoveredObjects(root fyne.CanvasObject) []fyne.CanvasObject {
-	all, isCovered := test.LaidOutObjects(root), map[fyne.CanvasObject]bool{}
+	all := test.LaidOutObjects(root)
+	isCovered := map[fyne.CanvasObject]bool{}
 	for _, o := range all {
 		if _, ok := o.(*pane.Covered); ok {
 			for _, below := range test.LaidOutObjects(o) {

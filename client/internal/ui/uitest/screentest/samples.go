@@ -90,7 +90,10 @@ func ViewFollowingPresenter() reader.View {
 
 func ViewReadingIndependently() reader.View {
 	v := ViewFollowingPresenter()
-	v.IsFollowingPresenter, v.IsAwayFromPresentedPage, v.Page, v.Position.Place.Page = false, true, 4, 4
+	v.IsFollowingPresenter = false
+	v.IsAwayFromPresentedPage = true
+	v.Page = 4
+	v.Position.Place.Page = 4
 	return v
 }
 

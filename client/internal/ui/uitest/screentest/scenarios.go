@@ -28,7 +28,9 @@ func FakeWithAttendance(asSecretary bool) *Fake {
 	row := func(id, name, position string, as attendance.Presence, since time.Time) rollcall.Attendee {
 		return rollcall.Attendee{PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}, IsMember: true, Presence: as, Since: since}
 	}
-	f.MeetingView.Phase, f.MeetingView.IsSecretary, f.MeetingView.IsChair = meeting.Published, asSecretary, false
+	f.MeetingView.Phase = meeting.Published
+	f.MeetingView.IsSecretary = asSecretary
+	f.MeetingView.IsChair = false
 	f.MeetingView.CheckIn = agenda.CheckInStatus{CanCheckIn: true}
 	f.AttendanceView = rollcall.AttendanceView{MeetingExists: true, Title: f.MeetingView.Title, CanRecordAttendance: asSecretary, StandInCount: 1, OtherAttendeeCount: 4,
 		Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 11, Needed: 13}, RuleCitation: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
@@ -88,33 +90,58 @@ func FakeWithExtremeData() *Fake {
 	f.MeetingsView.Me = who
 	for _, list := range [][]agenda.MeetingRow{f.MeetingsView.Running, f.MeetingsView.Upcoming, f.MeetingsView.Past} {
 		for i := range list {
-			list[i].Title, list[i].Place = titles[i%2], titles[(i+1)%2]
+			list[i].Title = titles[i%2]
+			list[i].Place = titles[(i+1)%2]
 		}
 	}
 	items := make([]agenda.ItemRow, 200)
 	for i := range items {
 		items[i] = f.MeetingView.Items[i%2]
-		items[i].ID, items[i].Number, items[i].Title = meeting.ItemID(fmt.Sprint("i", i+1)), fmt.Sprint(i+1), titles[i%3]
-		items[i].Unit, items[i].ReporterName, items[i].ReasonPostponedOrWithdrawn, items[i].IsCurrent = LongTitle, LongName, LongWord, i == 1
+		items[i].ID = meeting.ItemID(fmt.Sprint("i", i+1))
+		items[i].Number = fmt.Sprint(i + 1)
+		items[i].Title = titles[i%3]
+		items[i].Unit = LongTitle
+		items[i].ReporterName = LongName
+		items[i].ReasonPostponedOrWithdrawn = LongWord
+		items[i].IsCurrent = i == 1
 		items[i].Documents = nil
 		for d := range 5 {
 			doc := SampleDocuments(items[i].ID)[d%2]
-			doc.ID, doc.Title, doc.Kind, doc.PageCount = meeting.DocumentID(fmt.Sprint("d", d)), titles[d%3], LongWord, 5000
+			doc.ID = meeting.DocumentID(fmt.Sprint("d", d))
+			doc.Title = titles[d%3]
+			doc.Kind = LongWord
+			doc.PageCount = 5000
 			items[i].Documents = append(items[i].Documents, doc)
 		}
 	}
-	f.MeetingView.Items, f.MeetingView.Title, f.MeetingView.Place, f.MeetingView.PresidingName = items, LongTitle, LongWord, LongName
-	f.MeetingView.Presenting.DocumentTitle, f.MeetingView.Presenting.PresenterName = LongTitle, LongName
+	f.MeetingView.Items = items
+	f.MeetingView.Title = LongTitle
+	f.MeetingView.Place = LongWord
+	f.MeetingView.PresidingName = LongName
+	f.MeetingView.Presenting.DocumentTitle = LongTitle
+	f.MeetingView.Presenting.PresenterName = LongName
 	f.MeetingView.Status.ConnState = session.ConnOffline
 	f.ReaderView = ViewReadingIndependently()
-	f.ReaderView.IsInPresentedDocument, f.ReaderView.ItemRow, f.ReaderView.Document, f.ReaderView.Presenting = false, items[1], items[1].Documents[1], f.MeetingView.Presenting
-	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.PageCount, f.ReaderView.HasNewerVersion, f.ReaderView.ReadingAheadForbidden, f.ReaderView.LastAllowedPage = 4999, 4999, 5000, true, true, 5000
-	f.ReaderView.CanWithdrawPresenterRequest, f.ReaderView.Waiting.PresenterRequests, f.ReaderView.Status.ConnState, f.ReaderView.CanTakePresenterRole = true, 99, session.ConnOffline, true
+	f.ReaderView.IsInPresentedDocument = false
+	f.ReaderView.ItemRow = items[1]
+	f.ReaderView.Document = items[1].Documents[1]
+	f.ReaderView.Presenting = f.MeetingView.Presenting
+	f.ReaderView.Page = 4999
+	f.ReaderView.Position.Place.Page = 4999
+	f.ReaderView.PageCount = 5000
+	f.ReaderView.HasNewerVersion = true
+	f.ReaderView.ReadingAheadForbidden = true
+	f.ReaderView.LastAllowedPage = 5000
+	f.ReaderView.CanWithdrawPresenterRequest = true
+	f.ReaderView.Waiting.PresenterRequests = 99
+	f.ReaderView.Status.ConnState = session.ConnOffline
+	f.ReaderView.CanTakePresenterRole = true
 	f.Doc.PageCount = 5000
 	f.SearchView = SampleSearchResults()
 	for g := range f.SearchView.Groups {
 		for h := range f.SearchView.Groups[g].Hits {
-			f.SearchView.Groups[g].Hits[h].TextBefore, f.SearchView.Groups[g].Hits[h].TextAfter = LongTitle, LongWord
+			f.SearchView.Groups[g].Hits[h].TextBefore = LongTitle
+			f.SearchView.Groups[g].Hits[h].TextAfter = LongWord
 		}
 	}
 	return f
@@ -123,13 +150,15 @@ func FakeWithExtremeData() *Fake {
 // FakeWithManyMeetings returns a fake with a meeting every two weeks for two years.
 func FakeWithManyMeetings() *Fake {
 	f := SignedInFake()
-	f.MeetingsView.Running, f.MeetingsView.Past = nil, nil
+	f.MeetingsView.Running = nil
+	f.MeetingsView.Past = nil
 	f.OrganizationUnitNames = []string{"Sở Tài chính", "Sở Xây dựng", "Văn phòng Ủy ban nhân dân"}
 	for i := range 50 {
 		m := agenda.MeetingRow{ID: fmt.Sprint("o", i), Title: fmt.Sprintf("Phiên họp thường kỳ lần thứ %d", 50-i), Kind: "Phiên họp thường kỳ", Place: "Phòng họp A",
 			Phase: meeting.Closed, PhaseKey: "meetings.closed", Starts: SampleMeetingTime.AddDate(0, 0, -14*(i+1))}
 		if i%5 == 2 {
-			m.Title, m.Kind = "Họp chuyên đề về giải phóng mặt bằng", "Họp chuyên đề"
+			m.Title = "Họp chuyên đề về giải phóng mặt bằng"
+			m.Kind = "Họp chuyên đề"
 		}
 		f.MeetingsView.Past = append(f.MeetingsView.Past, m)
 	}
@@ -158,7 +187,9 @@ func FakeWithSearchResults() *Fake {
 // FakeWithSecretaryTakingMinutes returns a fake whose user is a secretary taking notes on a running item.
 func FakeWithSecretaryTakingMinutes() *Fake {
 	f := SignedInFake()
-	f.MeetingView.Phase, f.MeetingView.IsSecretary, f.MeetingView.IsChair = meeting.Open, true, false
+	f.MeetingView.Phase = meeting.Open
+	f.MeetingView.IsSecretary = true
+	f.MeetingView.IsChair = false
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
 	f.MinutesView = minutes.View{CanTakeNotes: true, Target: f.NoteTargets("")[1], Speaker: "Trần Thị An", Rows: []minutes.NoteRow{
 		{ID: "d", Item: "i2", ItemNumber: "2", At: at(40), Speaker: "Trần Thị An", Text: "Đề nghị rà soát danh mục dự án chậm tiến độ trước ngày 10/12"},
@@ -173,7 +204,8 @@ func FakeWithSecretaryTakingMinutes() *Fake {
 // is true, the user is a secretary.
 func FakeWithServiceCalls(asSecretary bool) *Fake {
 	f := SignedInFake()
-	f.MeetingView.IsChair, f.MeetingView.IsSecretary = false, asSecretary
+	f.MeetingView.IsChair = false
+	f.MeetingView.IsSecretary = asSecretary
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
 	f.RequestsView = requests.View{CanRequestAssistance: true, OwnRequests: []secretariat.ServiceRequest{{ID: "c0", Kind: secretariat.ServiceKindWater, RequestedAt: at(40), State: secretariat.ServiceRequestSeen}}}
 	if asSecretary {
@@ -212,8 +244,14 @@ func FakeBeforeMeeting(i agenda.InvitationStatus) func() *Fake {
 		f := SignedInFake()
 		f.MeetingsView.Running = nil
 		f.MeetingsView.Upcoming[0].Invitation = i
-		f.MeetingView.Phase, f.MeetingView.PhaseTranslationKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentationView{}, ""
-		f.MeetingView.IsChair, f.MeetingView.IsSecretary, f.MeetingView.Me.Roles, f.MeetingView.Invitation = false, false, nil, i
+		f.MeetingView.Phase = meeting.Published
+		f.MeetingView.PhaseTranslationKey = "meetings.published"
+		f.MeetingView.Presenting = agenda.PresentationView{}
+		f.MeetingView.CurrentItem = ""
+		f.MeetingView.IsChair = false
+		f.MeetingView.IsSecretary = false
+		f.MeetingView.Me.Roles = nil
+		f.MeetingView.Invitation = i
 		return f
 	}
 }
@@ -223,9 +261,12 @@ func FakeWithNewDocuments() *Fake {
 	f := FakeBeforeMeeting(agenda.InvitationStatus{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Coming}})()
 	f.UpdateEntries, f.ReadingListView = SampleReadingList()
 	f.MeetingsView.Upcoming[0].StartsToday = true
-	f.MeetingView.Items[0].Documents[0].LastReadPage, f.MeetingView.Items[0].Documents[0].LastReadVersion = 12, 0
-	f.MeetingView.Items[1].Documents[1].LastReadPage, f.MeetingView.Items[1].Documents[1].LastReadVersion = 4, 1
-	f.MeetingView.Items[2].NotYetSeenByUser, f.MeetingView.Items[2].AddedAfterInvitation = true, true
+	f.MeetingView.Items[0].Documents[0].LastReadPage = 12
+	f.MeetingView.Items[0].Documents[0].LastReadVersion = 0
+	f.MeetingView.Items[1].Documents[1].LastReadPage = 4
+	f.MeetingView.Items[1].Documents[1].LastReadVersion = 1
+	f.MeetingView.Items[2].NotYetSeenByUser = true
+	f.MeetingView.Items[2].AddedAfterInvitation = true
 	return f
 }
 
@@ -233,7 +274,9 @@ func FakeWithNewDocuments() *Fake {
 // submitted. The meeting is still a draft, so the user cannot open it.
 func FakeWithSubmissions() *Fake {
 	f := SignedInFake()
-	f.MeetingsView.Running, f.MeetingsView.Upcoming, f.MeetingsView.CanCreate = nil, f.MeetingsView.Upcoming[:1], false
+	f.MeetingsView.Running = nil
+	f.MeetingsView.Upcoming = f.MeetingsView.Upcoming[:1]
+	f.MeetingsView.CanCreate = false
 	starts := SampleMeetingTime.AddDate(0, 0, 28)
 	f.Submissions = []desk.SubmissionDueRow{
 		{Overdue: true, SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i4", Title: "Đề án chuyển đổi số giai đoạn 2027 - 2030", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,
@@ -246,25 +289,34 @@ func FakeWithSubmissions() *Fake {
 
 // SampleReadingList returns the recent changes and the documents to read for two meetings.
 func SampleReadingList() (updates []agenda.ReadingListEntry, list agenda.ReadingListView) {
-	title, next := "Phiên họp thường kỳ tháng 11 năm 2026", "Phiên họp chuyên đề về chuyển đổi số"
+	title := "Phiên họp thường kỳ tháng 11 năm 2026"
+	next := "Phiên họp chuyên đề về chuyển đổi số"
 	two := SampleDocuments("i2")
 	renewed := two[0]
-	renewed.Version, renewed.LastReadVersion, renewed.LastReadPage, renewed.PresentedPage = 2, 1, 14, 0
+	renewed.Version = 2
+	renewed.LastReadVersion = 1
+	renewed.LastReadPage = 14
+	renewed.PresentedPage = 0
 	fresh := two[1]
 	fresh.LastReadPage = 0
 	e := func(m, title, number string, at time.Time) agenda.ReadingListEntry {
 		return agenda.ReadingListEntry{MeetingID: m, MeetingTitle: title, Starts: at, Item: "i2", ItemNumber: number, ItemTitle: "Dự toán ngân sách nhà nước năm 2027"}
 	}
 	of := func(e agenda.ReadingListEntry, k agenda.UpdateKind, d agenda.DocumentRow, duty agenda.ItemResponsibility) agenda.ReadingListEntry {
-		e.Kind, e.Document, e.UserResponsibility = k, d, duty
+		e.Kind = k
+		e.Document = d
+		e.UserResponsibility = duty
 		return e
 	}
-	now, later := e("m", title, "2", SampleMeetingTime), e("n", next, "1", SampleMeetingTime.Add(48*time.Hour))
+	now := e("m", title, "2", SampleMeetingTime)
+	later := e("n", next, "1", SampleMeetingTime.Add(48*time.Hour))
 	moved := of(later, agenda.UpdateKindSchedule, agenda.DocumentRow{}, "")
-	moved.Item, moved.ItemNumber = "", ""
+	moved.Item = ""
+	moved.ItemNumber = ""
 	updates = []agenda.ReadingListEntry{of(now, agenda.UpdateKindVersion, renewed, ""), of(now, agenda.UpdateKindDocument, fresh, ""), of(later, agenda.UpdateKindItem, agenda.DocumentRow{}, ""), moved}
 	started := of(now, "", fresh, "")
-	started.Document.LastReadPage, started.NotedPages = 4, 2
+	started.Document.LastReadPage = 4
+	started.NotedPages = 2
 	return updates, agenda.ReadingListView{
 		Started: []agenda.ReadingListEntry{started},
 		PriorityDocuments: []agenda.ReadingListEntry{of(now, "", fresh, agenda.ResponsibilityToVote), of(now, "", renewed, agenda.ResponsibilityToReport),

@@ -112,7 +112,8 @@ func unitAdminEntries(before, after roster.State, e roster.OrgChanged) (out []au
 		units = append(units, u.ID)
 	}
 	for _, id := range units {
-		old, now := before.Org.Units[id], after.Org.Units[id]
+		old := before.Org.Units[id]
+		now := after.Org.Units[id]
 		for _, person := range slices.Concat(old.Admins, now.Admins) {
 			if granted := slices.Contains(now.Admins, person); granted != slices.Contains(old.Admins, person) {
 				unit := old
@@ -132,7 +133,8 @@ func (r Recorder) MeetingChanged(ctx context.Context, id string, after meeting.S
 	for _, event := range events {
 		if e, ok := r.meetingEntry(after, event); ok {
 			// An API request acts in the name of the service account's owner, but the record names the service account.
-			e.Account, e.Meeting = cmp.Or(audit.SourceOf(ctx).Account, string(event.By)), id
+			e.Account = cmp.Or(audit.SourceOf(ctx).Account, string(event.By))
+			e.Meeting = id
 			r.Log.Enqueue(ctx, e)
 		}
 	}
@@ -141,7 +143,8 @@ func (r Recorder) MeetingChanged(ctx context.Context, id string, after meeting.S
 func (r Recorder) meetingEntry(s meeting.State, event meeting.Event) (entry audit.Entry, ok bool) {
 	switch e := event.Body.(type) {
 	case meeting.ParticipantSet:
-		p, roles := e.Participant, []string{"participant"}
+		p := e.Participant
+		roles := []string{"participant"}
 		for _, role := range p.Roles {
 			roles = append(roles, "meeting_"+string(role))
 		}

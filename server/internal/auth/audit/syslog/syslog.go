@@ -114,7 +114,9 @@ func (f *Forwarder) forward(ctx context.Context) error {
 		_, err := io.Copy(io.Discard, conn)
 		cancel(fmt.Errorf("the connection was closed: %w", cmp.Or(err, io.EOF)))
 	}()
-	confirmedID, unconfirmedID, confirmAt := sentID, sentID, time.Now()
+	confirmedID := sentID
+	unconfirmedID := sentID
+	confirmAt := time.Now()
 	for {
 		before := sentID
 		if sentID, err = f.sendBatch(ctx, conn, sentID); err != nil {
@@ -129,13 +131,15 @@ func (f *Forwarder) forward(ctx context.Context) error {
 			f.lastError.Store(nil)
 		}
 		if unconfirmedID > confirmedID && !time.Now().Before(confirmAt) {
-			if err := f.KV.Put(ctx, kvstore.File{Name: positionKey, At: time.Now(), Data: strconv.AppendInt(nil, unconfirmedID, 10)}); err != nil {
+			err := f.KV.Put(ctx, kvstore.File{Name: positionKey, At: time.Now(), Data: strconv.AppendInt(nil, unconfirmedID, 10)})
+			if err != nil {
 				return err
 			}
 			confirmedID = unconfirmedID
 		}
 		if unconfirmedID == confirmedID {
-			unconfirmedID, confirmAt = sentID, time.Now().Add(confirmDelay)
+			unconfirmedID = sentID
+			confirmAt = time.Now().Add(confirmDelay)
 		}
 	}
 }

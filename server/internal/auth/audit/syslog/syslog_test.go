@@ -59,7 +59,8 @@ func (r *receiver) dial(context.Context) (net.Conn, error) {
 func (r *receiver) setDown(isDown bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.isDown = isDown; isDown {
+	r.isDown = isDown
+	if isDown {
 		_ = r.conn.Close()
 	}
 }

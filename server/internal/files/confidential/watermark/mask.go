@@ -82,7 +82,8 @@ func (c *canvas) toPixels(x, y float64) (px, py float32) {
 func (c *canvas) addText(glyphs []glyph, x, y float64) {
 	margin := float32(2 * c.emPixels)
 	for _, g := range glyphs {
-		if px, py := c.toPixels(x+g.offset, y); px < -margin || py < -margin || px > float32(c.region.Dx())+margin || py > float32(c.region.Dy())+margin {
+		px, py := c.toPixels(x+g.offset, y)
+		if px < -margin || py < -margin || px > float32(c.region.Dx())+margin || py > float32(c.region.Dy())+margin {
 			continue
 		}
 		for _, s := range g.outline {
@@ -134,7 +135,8 @@ func labelMask(text string, page image.Point, region image.Rectangle) (*image.Al
 		return nil, err
 	}
 	c := newCanvas(region, sizePoints*pointSize(page), angle)
-	period, reach := width+gap, math.Hypot(float64(page.X), float64(page.Y))/c.emPixels
+	period := width + gap
+	reach := math.Hypot(float64(page.X), float64(page.Y)) / c.emPixels
 	for row := 0.0; row*rowDistance < reach; row++ {
 		for x := -(math.Ceil(reach/period) + math.Mod(row, 2)/2) * period; x < reach; x += period {
 			c.addText(glyphs, x, row*rowDistance)

@@ -87,7 +87,9 @@ func TestLabelIsInEveryPartOfThePageAndFaint(t *testing.T) {
 }
 
 func TestTileEqualsThatPartOfThePage(t *testing.T) {
-	page, size, m := image.Pt(1000, 1400), image.Pt(512, 512), Mark{Viewer: "An", SecretNumber: "1"}
+	page := image.Pt(1000, 1400)
+	size := image.Pt(512, 512)
+	m := Mark{Viewer: "An", SecretNumber: "1"}
 	whole := apply(t, m, plainPNG(t, page, 15), image.Point{}, image.Point{})
 	for _, origin := range []image.Point{{}, {60, 40}, {488, 888}} {
 		tile := apply(t, m, plainPNG(t, size, 15), page, origin)
@@ -113,7 +115,10 @@ func TestOnlySecretsHaveTheRedMark(t *testing.T) {
 		}
 		return red
 	}
-	if none, short, long := countRed(""), countRed("1"), countRed("128"); none != 0 || short == 0 || short > 1200 || long <= short {
+	none := countRed("")
+	short := countRed("1")
+	long := countRed("128")
+	if none != 0 || short == 0 || short > 1200 || long <= short {
 		t.Errorf("red pixels in the corner: %d without a grade, %d with the number 1, %d with 128", none, short, long)
 	}
 }
@@ -130,7 +135,8 @@ func TestPDFHasThePageSizesAndNoText(t *testing.T) {
 	if err != nil || !strings.Contains(string(info), "595 x 842") || !strings.Contains(string(info), "720 x 405") || strings.Contains(string(info), "Error") {
 		t.Errorf("pdfinfo: %v\n%s", err, info)
 	}
-	if fonts, err := exec.CommandContext(t.Context(), "pdffonts", path).CombinedOutput(); err != nil || strings.Count(string(fonts), "\n") != 2 {
+	fonts, err := exec.CommandContext(t.Context(), "pdffonts", path).CombinedOutput()
+	if err != nil || strings.Count(string(fonts), "\n") != 2 {
 		t.Errorf("pdffonts: %v\n%s", err, fonts)
 	}
 }

@@ -113,9 +113,11 @@ func (m measurer) tableWidth(table *html.Node, fontSize float64) float64 {
 				for at < maxColumns && busyUntilRow[at] > row {
 					at++
 				}
-				width, n := max(declaredWidth(cell), m.cellWidth(cell, m.fontSize(tr, fontSize))+padding), span(cell, "colspan")
+				width := max(declaredWidth(cell), m.cellWidth(cell, m.fontSize(tr, fontSize))+padding)
+				n := span(cell, "colspan")
 				for end := min(at+n, maxColumns); at < end; at++ {
-					columns[at], busyUntilRow[at] = max(columns[at], width/float64(n)), row+float64(span(cell, "rowspan"))
+					columns[at] = max(columns[at], width/float64(n))
+					busyUntilRow[at] = row + float64(span(cell, "rowspan"))
 				}
 			}
 		}

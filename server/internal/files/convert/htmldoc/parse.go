@@ -167,7 +167,9 @@ func readMHTML(data []byte) (page string, images map[string]string, err error) {
 		if err != nil {
 			return "", nil, err
 		}
-		switch kind, name := part.Header.Get("Content-Type"), path.Base(part.Header.Get("Content-Location")); {
+		kind := part.Header.Get("Content-Type")
+		name := path.Base(part.Header.Get("Content-Location"))
+		switch {
 		case strings.HasPrefix(kind, "image/"):
 			images[name] = "data:" + kind + ";base64," + base64.StdEncoding.EncodeToString(content)
 		case !strings.HasPrefix(kind, "text/html"):
@@ -213,7 +215,9 @@ func readDelimited(text string) [][]string {
 	}
 	for _, separator := range "\t;," {
 		reader := csv.NewReader(strings.NewReader(text))
-		reader.Comma, reader.FieldsPerRecord, reader.LazyQuotes = separator, -1, true
+		reader.Comma = separator
+		reader.FieldsPerRecord = -1
+		reader.LazyQuotes = true
 		rows, err := reader.ReadAll()
 		if err != nil {
 			continue

@@ -30,12 +30,14 @@ var (
 
 // Blocks returns the visible text in document order.
 func (d *Document) Blocks() (blocks []Block) {
-	tables, inBlock := 0, false
+	tables := 0
+	inBlock := false
 	var visit func(n *html.Node, font string, table int)
 	visit = func(n *html.Node, font string, table int) {
 		if n.Type == html.TextNode {
 			if !inBlock {
-				blocks, inBlock = append(blocks, Block{Table: table}), true
+				blocks = append(blocks, Block{Table: table})
+				inBlock = true
 			}
 			last := &blocks[len(blocks)-1]
 			last.Runs = append(last.Runs, Run{&n.Data, font})
@@ -77,7 +79,8 @@ func (d *Document) Passages() (out []textcheck.Passage) {
 	for _, b := range d.Blocks() {
 		p := textcheck.Passage{Place: textcheck.Paragraph, Text: b.text()}
 		if b.Table > 0 {
-			p.Place, p.Ref = textcheck.Table, strconv.Itoa(b.Table)
+			p.Place = textcheck.Table
+			p.Ref = strconv.Itoa(b.Table)
 		}
 		if strings.TrimSpace(p.Text) != "" {
 			out = append(out, p)

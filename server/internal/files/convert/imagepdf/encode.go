@@ -155,7 +155,8 @@ func buildPalette(i image.Image) (indexes, colors []byte, ok bool) {
 	size := i.Bounds().Size()
 	indexes = make([]byte, 0, size.X*size.Y)
 	indexOf := map[[3]byte]byte{}
-	last, index := [3]byte{}, byte(0)
+	last := [3]byte{}
+	index := byte(0)
 	addPixel := func(c [3]byte) bool {
 		if c != last || len(indexOf) == 0 {
 			n, known := indexOf[c]
@@ -167,7 +168,8 @@ func buildPalette(i image.Image) (indexes, colors []byte, ok bool) {
 				indexOf[c] = n
 				colors = append(colors, c[:]...)
 			}
-			last, index = c, n
+			last = c
+			index = n
 		}
 		indexes = append(indexes, index)
 		return true

@@ -91,10 +91,13 @@ func decodeSingle(file io.ReaderAt, size int64, kind Format) (sourceImage, error
 		return sourceImage{}, err
 	}
 	s := sourceImage{}
-	decode, decodeConfig := png.Decode, png.DecodeConfig
+	decode := png.Decode
+	decodeConfig := png.DecodeConfig
 	if kind == JPEG {
-		decode, decodeConfig = jpeg.Decode, jpeg.DecodeConfig
-		s.jpegData, s.orientation = StripExif(data), exifOrientation(data)
+		decode = jpeg.Decode
+		decodeConfig = jpeg.DecodeConfig
+		s.jpegData = StripExif(data)
+		s.orientation = exifOrientation(data)
 	}
 	config, err := decodeConfig(bytes.NewReader(data))
 	if err == nil {

@@ -123,7 +123,8 @@ func (dir tiffDirectory) readEntry(file io.ReaderAt, order binary.ByteOrder, tag
 // exifOrientation returns the EXIF orientation of a JPEG (Exif 2.3, 4.6.4), or 1 if absent.
 func exifOrientation(data []byte) int {
 	for offset := 2; offset+4 <= len(data) && data[offset] == 0xff; {
-		kind, length := data[offset+1], int(binary.BigEndian.Uint16(data[offset+2:]))
+		kind := data[offset+1]
+		length := int(binary.BigEndian.Uint16(data[offset+2:]))
 		if kind == 0xda || length < 2 || offset+2+length > len(data) { // start of image data
 			break
 		}
@@ -146,7 +147,8 @@ func StripExif(data []byte) []byte {
 	if len(data) < 2 {
 		return data
 	}
-	out, offset := append([]byte{}, data[:2]...), 2
+	out := append([]byte{}, data[:2]...)
+	offset := 2
 	for offset+4 <= len(data) && data[offset] == 0xff && data[offset+1] != 0xda { // 0xda starts the image data
 		next := offset + 2 + int(binary.BigEndian.Uint16(data[offset+2:]))
 		if next > len(data) {

@@ -39,7 +39,8 @@ func forEachPage(file io.ReaderAt, size int64, maxPages int, use func(sourceImag
 			return toRefusal(err)
 		}
 		if dir.get(tagSubfileType, 0)&1 == 0 { // otherwise a thumbnail of another page
-			if pages++; pages > maxPages {
+			pages++
+			if pages > maxPages {
 				return document.Refuse(document.CodeTooManyPages, "more than %d pages", maxPages)
 			}
 			s, err := readPage(file, size, order, at, dir)
@@ -63,7 +64,9 @@ func readPage(file io.ReaderAt, size int64, order binary.ByteOrder, at int64, di
 		return s, err
 	}
 	s.orientation = dir.get(tagOrientation, 1)
-	if x, y := dir.get(tagXResolution, 0), dir.get(tagYResolution, 0); x > 0 && y > 0 && x < 5*y && y < 5*x {
+	x := dir.get(tagXResolution, 0)
+	y := dir.get(tagYResolution, 0)
+	if x > 0 && y > 0 && x < 5*y && y < 5*x {
 		s.pixelAspectRatio = float64(y) / float64(x) // faxes have half the vertical resolution
 	}
 	switch dir.get(tagCompression, 1) {
@@ -100,12 +103,17 @@ var errCorruptTiles = errors.New("corrupt TIFF strips or tiles")
 
 // readTiles assembles a page from JPEG-compressed strips or tiles.
 func readTiles(file io.ReaderAt, dir tiffDirectory) (image.Image, error) {
-	width, height := dir.get(tagWidth, 0), dir.get(tagHeight, 0)
-	offsets, lengths := dir.valuesByTag[tagStripOffsets], dir.valuesByTag[tagStripBytes]
-	w, h := width, min(dir.get(tagRowsPerStrip, height), height)
+	width := dir.get(tagWidth, 0)
+	height := dir.get(tagHeight, 0)
+	offsets := dir.valuesByTag[tagStripOffsets]
+	lengths := dir.valuesByTag[tagStripBytes]
+	w := width
+	h := min(dir.get(tagRowsPerStrip, height), height)
 	if len(dir.valuesByTag[tagTileOffsets]) > 0 {
-		offsets, lengths = dir.valuesByTag[tagTileOffsets], dir.valuesByTag[tagTileBytes]
-		w, h = dir.get(tagTileWidth, 0), dir.get(tagTileHeight, 0)
+		offsets = dir.valuesByTag[tagTileOffsets]
+		lengths = dir.valuesByTag[tagTileBytes]
+		w = dir.get(tagTileWidth, 0)
+		h = dir.get(tagTileHeight, 0)
 	}
 	if w <= 0 || h <= 0 || len(offsets) != len(lengths) || len(offsets) < ((width+w-1)/w)*((height+h-1)/h) {
 		return nil, errCorruptTiles

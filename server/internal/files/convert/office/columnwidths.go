@@ -24,13 +24,15 @@ func fitColumnWidths(file string) map[string]map[int]float64 {
 		return nil // refused in a later step
 	}
 	defer func() { _ = z.Close() }() // read-only
-	out, recalculate := map[string]map[int]float64{}, asksForRecalculation(file)
+	out := map[string]map[int]float64{}
+	recalculate := asksForRecalculation(file)
 	var r *workbookTextReader
 	for _, f := range z.File {
 		if path.Dir(f.Name) != "xl/worksheets" {
 			continue
 		}
-		if data, err := readZipFile(f); err != nil || bytes.Contains(data, []byte("cols>")) || bytes.Contains(data, []byte("cols/>")) || bytes.Contains(data, []byte("defaultColWidth")) {
+		data, err := readZipFile(f)
+		if err != nil || bytes.Contains(data, []byte("cols>")) || bytes.Contains(data, []byte("cols/>")) || bytes.Contains(data, []byte("defaultColWidth")) {
 			continue
 		}
 		if r == nil {

@@ -173,7 +173,8 @@ func TestWorkbookWithPasswordIsRefusedAsEncrypted(t *testing.T) {
 		t.Error("a workbook without a password is detected as encrypted")
 	}
 	file := writeTempFile(t, "x.xls", compoundFile("Workbook", bof+"\x2f\x00\x36\x00\x01\x00\x01\x00\x01\x00"+strings.Repeat("\x07", 48)))
-	if err := newTestConverter(t).Convert(t.Context(), file, "x.xls", expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: document.CodeEncrypted}) {
+	err := newTestConverter(t).Convert(t.Context(), file, "x.xls", expectNoPDF(t))
+	if !errors.Is(err, &document.Refusal{Code: document.CodeEncrypted}) {
 		t.Errorf("error = %v", err)
 	}
 }

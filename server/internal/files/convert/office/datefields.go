@@ -43,7 +43,8 @@ func containsWholeWord(data, word []byte) bool {
 		if next < 0 {
 			return false
 		}
-		if at += next; !isWordByte(at-1) && !isWordByte(at+len(word)) {
+		at += next
+		if !isWordByte(at-1) && !isWordByte(at+len(word)) {
 			return true
 		}
 	}

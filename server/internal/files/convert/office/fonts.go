@@ -98,7 +98,9 @@ func aliasRule(family, suffix string, replacements []string) string {
 // readThemeFonts returns the fonts of a Word file's theme, by "major" and "minor". If its theme language is Vietnamese, Word
 // uses the theme's entries for that script (ECMA-376, Part 1, 17.15.1.88), and LibreOffice the Latin ones.
 func readThemeFonts(z *zip.Reader) map[string]string {
-	out, isVietnamese, role := map[string]string{}, false, ""
+	out := map[string]string{}
+	isVietnamese := false
+	role := ""
 	visitElements(z, "word/settings.xml", func(name string, e xmlToken) {
 		isVietnamese = isVietnamese || name == "themeFontLang" && hasAnyPrefix(e.attr("val"), "vi")
 	})
@@ -116,7 +118,8 @@ func readThemeFonts(z *zip.Reader) map[string]string {
 // setThemeFonts returns an edit that makes the result of readThemeFonts the Latin fonts of a theme.
 func setThemeFonts(faces map[string]string) func([]byte) []byte {
 	return func(data []byte) []byte {
-		editor, face := &xmlEditor{data: data}, ""
+		editor := &xmlEditor{data: data}
+		face := ""
 		editor.walk(func(e xmlToken) {
 			switch {
 			case e.start == nil:

@@ -91,7 +91,8 @@ func detectFormat(file string) (fileFormat, error) {
 	default:
 		return formatPhoto, nil
 	}
-	isHTML, xmlFormat := htmldoc.Detect(head[:n], n < len(head)), detectXMLFormat(head[:n])
+	isHTML := htmldoc.Detect(head[:n], n < len(head))
+	xmlFormat := detectXMLFormat(head[:n])
 	head = bytes.TrimLeft(bytes.TrimPrefix(head[:n], []byte("\xef\xbb\xbf")), " \t\r\n")
 	switch {
 	case bytes.HasPrefix(head, []byte("PK")):
@@ -121,7 +122,8 @@ func detectZipFormat(file string) fileFormat {
 	}
 	mimetype, _ := readPart(&z.Reader, "mimetype")
 	found := odfMIMETypes[strings.TrimSuffix(strings.TrimSpace(string(mimetype)), "-template")]
-	if manifest, _ := readPart(&z.Reader, "META-INF/manifest.xml"); found != formatUnknown && bytes.Contains(manifest, []byte("encryption-data")) {
+	manifest, _ := readPart(&z.Reader, "META-INF/manifest.xml")
+	if found != formatUnknown && bytes.Contains(manifest, []byte("encryption-data")) {
 		return formatEncrypted
 	}
 	return found

@@ -58,16 +58,21 @@ func editFormulas(data []byte, recalculate bool, onUncomputable func(cell string
 func (f *formulaEditor) visit(e xmlToken) {
 	switch {
 	case e.start != nil:
-		switch f.element = e.start.Name.Local; f.element {
+		f.element = e.start.Name.Local
+		switch f.element {
 		case "c":
-			f.cell, f.formula, f.value = e.attr("r"), textEdit{}, textEdit{}
+			f.cell = e.attr("r")
+			f.formula = textEdit{}
+			f.value = textEdit{}
 		case "f":
-			f.formula.from, f.sharedID = e.from, e.attr("si")
+			f.formula.from = e.from
+			f.sharedID = e.attr("si")
 		case "v":
 			f.value.from = e.from
 		}
 	case e.endTagName != "":
-		switch f.element = ""; e.endTagName {
+		f.element = ""
+		switch e.endTagName {
 		case "f":
 			f.formula.to = e.to
 		case "v":

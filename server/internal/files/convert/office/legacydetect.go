@@ -16,7 +16,8 @@ import (
 type evidence struct{ legacy, unicode int }
 
 func (e *evidence) add(other evidence) {
-	e.legacy, e.unicode = e.legacy+other.legacy, e.unicode+other.unicode
+	e.legacy = e.legacy + other.legacy
+	e.unicode = e.unicode + other.unicode
 }
 
 // weigh returns the evidence of one word. It is zero if both readings are possible, as for "Công" (TCVN3 for "Cụng"),
@@ -32,7 +33,9 @@ func (e *legacyEncoding) weigh(word string) evidence {
 	if decoded == word || utf8.RuneCountInString(word) == 1 || strings.HasPrefix(word, "µ") { // ½, §, × and µm are also symbols
 		return evidence{}
 	}
-	switch asUnicode, asLegacy := hasRegularCase(word) && isSyllable(word), isSyllable(decoded); {
+	asUnicode := hasRegularCase(word) && isSyllable(word)
+	asLegacy := isSyllable(decoded)
+	switch {
 	case asUnicode && !asLegacy:
 		return evidence{unicode: 1}
 	case asLegacy && !asUnicode:

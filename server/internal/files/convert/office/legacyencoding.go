@@ -61,7 +61,8 @@ func lookupLegacyFont(name string) (legacyFont, bool) {
 	f := legacyFont{replacementFont: "Times New Roman"}
 	switch {
 	case strings.HasPrefix(lower, ".vn"):
-		f.encoding, f.isUpperCase = tcvn3, strings.HasSuffix(name, "H")
+		f.encoding = tcvn3
+		f.isUpperCase = strings.HasSuffix(name, "H")
 	case strings.HasPrefix(lower, "vni-"), strings.HasPrefix(lower, "vni "):
 		f.encoding = vni
 	default:

@@ -19,7 +19,8 @@ func TestLegacyEncodings(t *testing.T) {
 	plain, _ := lookupLegacyFont(".VnTime")
 	capitals, _ := lookupLegacyFont(".VnArialH")
 	vni, _ := lookupLegacyFont("VNI-Times")
-	old, pairs := []rune(lettersTCVN3), strings.Fields(lettersVNI)
+	old := []rune(lettersTCVN3)
+	pairs := strings.Fields(lettersVNI)
 	for n, want := range []rune(lettersUnicode) {
 		upper := string(unicode.ToUpper(want))
 		for _, got := range [][2]string{

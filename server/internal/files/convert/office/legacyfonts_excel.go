@@ -43,11 +43,14 @@ func (r *conversion) scanCellFonts() *cellFonts {
 			continue // leave the sheet unchanged
 		}
 		editor := &xmlEditor{data: data}
-		font, shared, inValue := "", false, false
+		font := ""
+		shared := false
+		inValue := false
 		editor.walk(func(e xmlToken) {
 			switch {
 			case e.start != nil && e.start.Name.Local == "c":
-				font, shared = c.fontOfCell(e), e.attr("t") == "s"
+				font = c.fontOfCell(e)
+				shared = e.attr("t") == "s"
 			case e.start != nil:
 				inValue = e.start.Name.Local == "v" || e.start.Name.Local == "t"
 			case e.endTagName != "":
@@ -128,8 +131,13 @@ func (c *cellFonts) transcode(data []byte) []byte {
 	if !c.hasLegacyFont && !bytes.ContainsFunc(data, func(r rune) bool { return r > 0x7f }) && !bytes.Contains(data, []byte("&#")) {
 		return data // a sheet of numbers and shared strings
 	}
-	editor, paragraph := &xmlEditor{data: data}, paragraphDecoder{file: c.decoder}
-	text, runFont, cellFont, element, isFormulaString := -1, "", "", "", false
+	editor := &xmlEditor{data: data}
+	paragraph := paragraphDecoder{file: c.decoder}
+	text := -1
+	runFont := ""
+	cellFont := ""
+	element := ""
+	isFormulaString := false
 	ok := editor.walk(func(e xmlToken) {
 		switch {
 		case e.start != nil:
@@ -152,7 +160,8 @@ func (c *cellFonts) transcode(data []byte) []byte {
 				c.decoder.decodeAttribute(editor, e, "formatCode", "")
 			}
 		case e.endTagName != "":
-			if element = ""; e.endTagName == "si" || e.endTagName == "c" {
+			element = ""
+			if e.endTagName == "si" || e.endTagName == "c" {
 				paragraph.flush()
 			}
 		case element == "t" || element == "v" && isFormulaString:
@@ -171,7 +180,8 @@ func (c *cellFonts) transcode(data []byte) []byte {
 var headerPiecePattern = regexp.MustCompile(`(?s)&"([^",]*)[^"]*"|&.?|[^&]+`)
 
 func (c *cellFonts) transcodeHeader(header string) string {
-	paragraph, defaultFont := paragraphDecoder{file: c.decoder}, ""
+	paragraph := paragraphDecoder{file: c.decoder}
+	defaultFont := ""
 	if len(c.fontByFormat) > 0 {
 		defaultFont = c.fontByFormat[0]
 	}
@@ -179,7 +189,8 @@ func (c *cellFonts) transcodeHeader(header string) string {
 	matches := headerPiecePattern.FindAllStringSubmatch(header, -1)
 	pieces := make([]string, len(matches))
 	for i, m := range matches {
-		switch pieces[i] = m[0]; {
+		pieces[i] = m[0]
+		switch {
 		case m[0][0] != '&':
 			paragraph.add(m[0], font, func(text string) { pieces[i] = text })
 		case m[0] == "&L" || m[0] == "&C" || m[0] == "&R":

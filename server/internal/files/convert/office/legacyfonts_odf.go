@@ -30,7 +30,8 @@ func readODFStyles(file string) odfStyles {
 
 func (f odfStyles) read(data []byte) {
 	editor := &xmlEditor{data: data}
-	style, inListStyle := "", false
+	style := ""
+	inListStyle := false
 	editor.walk(func(e xmlToken) {
 		if e.endTagName == "list-style" {
 			inListStyle = false
@@ -72,7 +73,8 @@ func (f odfStyles) fontOfStyle(family, style string) string {
 		if font := f.fontByStyle[style]; font != "" {
 			return font
 		}
-		if style = f.parentByStyle[style]; style == "" {
+		style = f.parentByStyle[style]
+		if style == "" {
 			break
 		}
 	}
@@ -103,7 +105,8 @@ func (f odfStyles) fontOfElement(token xmlToken) string {
 
 // transcode converts text in legacy Vietnamese fonts to Unicode and replaces those fonts, in one XML part of the file.
 func (f odfStyles) transcode(data []byte, decoder *textDecoder) []byte {
-	editor, paragraph := &xmlEditor{data: data}, paragraphDecoder{file: decoder}
+	editor := &xmlEditor{data: data}
+	paragraph := paragraphDecoder{file: decoder}
 	defaultFont := f.fontByStyle["paragraph"]
 	if defaultFont == "" {
 		defaultFont = f.fontByStyle["graphic"]

@@ -44,7 +44,8 @@ func findLinkedArchivePart(z *zip.Reader, from, relType string) (to string) {
 		if e.start == nil || e.start.Name.Local != "Relationship" || path.Base(e.attr("Type")) != relType {
 			return
 		}
-		if to = e.attr("Target"); !strings.HasPrefix(to, "/") {
+		to = e.attr("Target")
+		if !strings.HasPrefix(to, "/") {
 			to = path.Join(path.Dir(from), to)
 		}
 		to = strings.TrimPrefix(to, "/")
@@ -141,7 +142,8 @@ func (t *drawingTranscoder) visit(e xmlToken) {
 	case e.start != nil:
 		t.onStart(e)
 	case e.endTagName != "":
-		t.inText, t.inRun = false, t.inRun && e.endTagName != "r"
+		t.inText = false
+		t.inRun = t.inRun && e.endTagName != "r"
 		if e.endTagName == "p" || e.endTagName == "v" {
 			t.paragraph.flush()
 		}
@@ -160,7 +162,8 @@ func (t *drawingTranscoder) visit(e xmlToken) {
 
 // addSymbols adds the text of a run that uses the Symbol font, for all its characters or beside the given font.
 func (t *drawingTranscoder) addSymbols(e xmlToken, font string) {
-	text, edit := decodeSymbols(string(e.text), font == symbolFont), len(t.edits)
+	text := decodeSymbols(string(e.text), font == symbolFont)
+	edit := len(t.edits)
 	if text == decodeSymbols(string(e.text), true) {
 		font = symbolFont // so that × is not taken for a legacy letter
 	}
@@ -175,13 +178,18 @@ func (t *drawingTranscoder) onStart(e xmlToken) {
 	case "ph":
 		t.placeholder = cmp.Or(e.attr("type"), "body")
 	case "r":
-		t.inRun, t.runFont, t.hasSymbols = true, "", false
+		t.inRun = true
+		t.runFont = ""
+		t.hasSymbols = false
 	case "br":
 		t.paragraph.addSeparator()
 	case "t":
 		t.inText = t.inRun
 	case "v": // a label of a chart
-		t.inText, t.runFont, t.shapeFont, t.hasSymbols = true, "", "", false
+		t.inText = true
+		t.runFont = ""
+		t.shapeFont = ""
+		t.hasSymbols = false
 	case "sym":
 		t.hasSymbols = t.hasSymbols || t.inRun && e.attr("typeface") == symbolFont
 	case "latin":

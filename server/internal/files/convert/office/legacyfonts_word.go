@@ -138,7 +138,9 @@ func (t *wordTranscoder) onStart(token xmlToken, current *runStyleContext) {
 	case "pStyle":
 		current.paragraph = token.attr("val")
 	case "r":
-		current.inRun, current.style, current.font = true, "", ""
+		current.inRun = true
+		current.style = ""
+		current.font = ""
 	case "rStyle":
 		current.style = token.attr("val")
 	case "rFonts":
@@ -148,7 +150,8 @@ func (t *wordTranscoder) onStart(token xmlToken, current *runStyleContext) {
 		t.listFont = highANSIFont(token)
 		t.replaceLegacyFontNames(token)
 	case "lvl":
-		t.listLabel, t.listFont = xmlToken{}, ""
+		t.listLabel = xmlToken{}
+		t.listFont = ""
 	case "lvlText":
 		t.listLabel = token
 	case "textpath": // WordArt

@@ -28,7 +28,9 @@ func (d *textDecoder) run(pass func() error) error {
 	if err := pass(); err != nil || !d.usedFileEvidence || d.evidence[tcvn3] == (evidence{}) && d.evidence[vni] == (evidence{}) {
 		return err
 	}
-	d.firstPassEvidence, d.evidence, d.converted = d.evidence, map[*legacyEncoding]evidence{}, false
+	d.firstPassEvidence = d.evidence
+	d.evidence = map[*legacyEncoding]evidence{}
+	d.converted = false
 	return pass()
 }
 
@@ -101,7 +103,8 @@ func (p *paragraphDecoder) detectUnlabelledEncoding(fonts []legacyFont) (best *l
 	if !isCandidate {
 		return nil
 	}
-	words, most := p.splitWords(fonts, nil), 0
+	words := p.splitWords(fonts, nil)
+	most := 0
 	for _, encoding := range legacyEncodings {
 		var sum evidence
 		for _, w := range words {
@@ -112,7 +115,8 @@ func (p *paragraphDecoder) detectUnlabelledEncoding(fonts []legacyFont) (best *l
 		}
 		p.file.usedFileEvidence = p.file.usedFileEvidence || sum.legacy == 1
 		if sum.legacy > 1 || p.file.firstPassEvidence[encoding].legacy > 0 {
-			best, most = encoding, sum.legacy
+			best = encoding
+			most = sum.legacy
 		}
 	}
 	return best
@@ -150,8 +154,10 @@ func (p *paragraphDecoder) splitWords(fonts []legacyFont, encoding *legacyEncodi
 					w.text += s.text[at : at+length]
 				}
 			}
-			if at += length; at < len(s.text) {
-				if inWord = !inWord; inWord {
+			at += length
+			if at < len(s.text) {
+				inWord = !inWord
+				if inWord {
 					words = append(words, spanWord{})
 				}
 			}
@@ -163,7 +169,8 @@ func (p *paragraphDecoder) splitWords(fonts []legacyFont, encoding *legacyEncodi
 // decode converts the legacy words in the spans whose font has the given encoding.
 func (p *paragraphDecoder) decode(encoding *legacyEncoding, fonts []legacyFont) {
 	words := p.splitWords(fonts, encoding)
-	ofWord, ofSpan := make([]evidence, len(words)), make([]evidence, len(p.spans))
+	ofWord := make([]evidence, len(words))
+	ofSpan := make([]evidence, len(p.spans))
 	var ofParagraph evidence
 	for i, w := range words {
 		ofWord[i] = encoding.weigh(w.text)
@@ -174,17 +181,20 @@ func (p *paragraphDecoder) decode(encoding *legacyEncoding, fonts []legacyFont) 
 	ofFile.add(ofParagraph)
 	p.file.evidence[encoding] = ofFile
 
-	decoded, copied := make([][]byte, len(p.spans)), make([]int, len(p.spans))
+	decoded := make([][]byte, len(p.spans))
+	copied := make([]int, len(p.spans))
 	for i, w := range words {
 		if !p.file.isLegacy(encoding, ofWord[i], ofSpan[w.pieces[0].span], ofParagraph) {
 			continue
 		}
 		for _, piece := range w.pieces {
-			n, source := piece.span, p.spans[piece.span].text
+			n := piece.span
+			source := p.spans[piece.span].text
 			before := source[piece.from:piece.to]
 			after := fonts[n].toUnicode(before)
 			p.file.converted = p.file.converted || !isASCII(before) && after != before
-			decoded[n], copied[n] = append(append(decoded[n], source[copied[n]:piece.from]...), after...), piece.to
+			decoded[n] = append(append(decoded[n], source[copied[n]:piece.from]...), after...)
+			copied[n] = piece.to
 		}
 	}
 	for n, s := range p.spans {

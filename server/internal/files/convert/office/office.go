@@ -188,7 +188,10 @@ func (r *conversion) nextPath(format fileFormat) (string, error) {
 	return path, os.MkdirAll(filepath.Dir(path), 0o700)
 }
 
-func (r *conversion) advanceStep(format fileFormat) { r.stepNumber, r.format = r.stepNumber+1, format }
+func (r *conversion) advanceStep(format fileFormat) {
+	r.stepNumber = r.stepNumber + 1
+	r.format = format
+}
 
 // copyInputFile copies the input file into the work directory.
 func (r *conversion) copyInputFile(file string) (err error) {

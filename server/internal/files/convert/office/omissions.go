@@ -18,10 +18,12 @@ type omissionList []protocol.Omission
 func (l *omissionList) add(kind protocol.OmissionKind, place string) {
 	at := slices.IndexFunc(*l, func(o protocol.Omission) bool { return o.Kind == kind })
 	if at < 0 {
-		at, *l = len(*l), append(*l, protocol.Omission{Kind: kind})
+		at = len(*l)
+		*l = append(*l, protocol.Omission{Kind: kind})
 	}
 	o := &(*l)[at]
-	if o.Count++; place != "" && len(o.Places) < protocol.MaxOmissionPlaces {
+	o.Count++
+	if place != "" && len(o.Places) < protocol.MaxOmissionPlaces {
 		runes := []rune(document.CleanTitle(place))
 		o.Places = append(o.Places, string(runes[:min(len(runes), protocol.MaxOmissionPlaceRunes)]))
 	}
@@ -58,7 +60,8 @@ func visitElements(z *zip.Reader, part string, visit func(name string, e xmlToke
 
 func (l *omissionList) addFromWord(z *zip.Reader) {
 	for _, f := range z.File[:min(len(z.File), maxArchiveParts)] {
-		if name := path.Base(f.Name); path.Dir(f.Name) != "word" || !hasAnyPrefix(name, "document", "header", "footer", "footnotes", "endnotes") {
+		name := path.Base(f.Name)
+		if path.Dir(f.Name) != "word" || !hasAnyPrefix(name, "document", "header", "footer", "footnotes", "endnotes") {
 			continue
 		}
 		visitElements(z, f.Name, func(name string, _ xmlToken) {
@@ -76,7 +79,8 @@ func (l *omissionList) addFromWord(z *zip.Reader) {
 
 func (l *omissionList) addFromWorkbook(z *zip.Reader) {
 	const workbook = "xl/workbook.xml"
-	parts, seen := readRelationships(z, workbook), map[string]bool{}
+	parts := readRelationships(z, workbook)
+	seen := map[string]bool{}
 	visitElements(z, workbook, func(name string, sheet xmlToken) {
 		part := parts[sheet.relationshipID()]
 		if name != "sheet" || seen[part] {
@@ -133,8 +137,10 @@ func (l *omissionList) addSlide(number int, kinds map[protocol.OmissionKind]bool
 }
 
 func (l *omissionList) addFromODF(z *zip.Reader) {
-	hiddenStyles, style := map[string]bool{}, ""
-	slide, kinds := 0, map[protocol.OmissionKind]bool{}
+	hiddenStyles := map[string]bool{}
+	style := ""
+	slide := 0
+	kinds := map[protocol.OmissionKind]bool{}
 	walkPart(z, "content.xml", func(e xmlToken) {
 		if e.endTagName == "page" {
 			l.addSlide(slide, kinds)
@@ -148,7 +154,8 @@ func (l *omissionList) addFromODF(z *zip.Reader) {
 		case name == "drawing-page-properties":
 			hiddenStyles[style] = e.attr("visibility") == "hidden"
 		case name == "page":
-			slide, kinds = slide+1, map[protocol.OmissionKind]bool{protocol.OmittedSlides: hiddenStyles[e.attr("style-name")]}
+			slide = slide + 1
+			kinds = map[protocol.OmissionKind]bool{protocol.OmittedSlides: hiddenStyles[e.attr("style-name")]}
 		case name == "annotation":
 			l.add(protocol.OmittedComments, "")
 		case name == "changed-region":

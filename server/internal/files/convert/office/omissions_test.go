@@ -64,7 +64,8 @@ func TestVideoIsNotStoredInThePDF(t *testing.T) {
 	parts[links] = strings.Replace(parts[links], "</Relationships>", relationshipXML("v1", "video", "../media/media1.mp4")+"</Relationships>", 1)
 	parts["ppt/media/media1.mp4"] = strings.Repeat("moving pictures ", 20_000)
 	got, pdf := describeConversion(t, newTestConverter(t), writeArchive(t, "x.pptx", parts))
-	if assertText(t, got, []string{"Phóng sự", "{media 1 [1]}"}); bytes.Contains(pdf, []byte("/EmbeddedFile")) || bytes.Contains(pdf, []byte("/Screen")) {
+	assertText(t, got, []string{"Phóng sự", "{media 1 [1]}"})
+	if bytes.Contains(pdf, []byte("/EmbeddedFile")) || bytes.Contains(pdf, []byte("/Screen")) {
 		t.Error("the PDF has the video")
 	}
 }

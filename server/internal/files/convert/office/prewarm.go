@@ -63,7 +63,8 @@ func (s *prewarmer) start() {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	w := &warmProcess{dir: dir, startedAt: time.Now(), idleTimer: time.AfterFunc(warmIdleTimeout, cancel), cancel: cancel, exited: make(chan struct{})}
-	bwrap, tmpDir := slices.Clone(s.converter.sandbox.bwrapPrefix), filepath.Join(dir, "tmp")
+	bwrap := slices.Clone(s.converter.sandbox.bwrapPrefix)
+	tmpDir := filepath.Join(dir, "tmp")
 	at := slices.Index(bwrap, "--tmpfs") // replace the tmpfs with a directory that the server can see
 	bwrap = slices.Replace(bwrap, at, at+2, "--bind", tmpDir, "/tmp")
 	err = os.Mkdir(tmpDir, 0o700)
@@ -131,7 +132,8 @@ func (w *warmProcess) connect(ctx context.Context) (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := errors.Join(c.SetReadDeadline(time.Now().Add(handshakeTimeout)), expectReply(c, ipcSendArguments), c.SetReadDeadline(time.Time{})); err != nil {
+	err = errors.Join(c.SetReadDeadline(time.Now().Add(handshakeTimeout)), expectReply(c, ipcSendArguments), c.SetReadDeadline(time.Time{}))
+	if err != nil {
 		_ = c.Close() // nothing was sent
 		return nil, err
 	}

@@ -168,7 +168,8 @@ func singleCellWorkbook(t *testing.T, font string, value any) string {
 	f := excelize.NewFile()
 	style, err := f.NewStyle(&excelize.Style{Font: &excelize.Font{Family: font, Size: 11}, NumFmt: 4})
 	path := filepath.Join(t.TempDir(), "x.xlsx")
-	if err := errors.Join(err, f.SetCellValue("Sheet1", "A1", value), f.SetCellStyle("Sheet1", "A1", "A1", style), f.SetColWidth("Sheet1", "A", "A", 14.86), f.SaveAs(path)); err != nil {
+	err = errors.Join(err, f.SetCellValue("Sheet1", "A1", value), f.SetCellStyle("Sheet1", "A1", "A1", style), f.SetColWidth("Sheet1", "A", "A", 14.86), f.SaveAs(path))
+	if err != nil {
 		t.Fatal(err)
 	}
 	return path

@@ -74,7 +74,8 @@ func (s *sheetEditor) visit(token xmlToken) {
 		s.onStart(token)
 	case token.endTagName != "":
 		if token.endTagName == "worksheet" && !s.hasPageSetupOffset {
-			s.pageSetupOffset, s.hasPageSetupOffset = token.from, true
+			s.pageSetupOffset = token.from
+			s.hasPageSetupOffset = true
 		}
 		s.elementPath = s.elementPath[:max(0, len(s.elementPath)-1)]
 	case len(s.elementPath) > 1 && s.elementPath[len(s.elementPath)-2] == "headerFooter":
@@ -110,7 +111,8 @@ func (s *sheetEditor) onStart(token xmlToken) {
 		s.recordColumnWidth(token)
 	}
 	if len(s.elementPath) == 2 && !s.hasPageSetupOffset && slices.Contains(elementsAfterPageSetup, name) {
-		s.pageSetupOffset, s.hasPageSetupOffset = token.from, true
+		s.pageSetupOffset = token.from
+		s.hasPageSetupOffset = true
 	}
 }
 
@@ -123,7 +125,8 @@ func (s *sheetEditor) insertFittedWidths(sheetData xmlToken) {
 		columns += fmt.Sprintf(`<%scol min="%d" max="%[2]d" width="%.1f" customWidth="1"/>`, p, c, s.fittedWidths[c])
 	}
 	s.replace(sheetData.from, sheetData.from, "<"+p+"cols>"+columns+"</"+p+"cols>")
-	s.widthByColumn, s.fittedWidths = maps.Clone(s.fittedWidths), nil
+	s.widthByColumn = maps.Clone(s.fittedWidths)
+	s.fittedWidths = nil
 }
 
 // recordColumnWidth records the width of a column range. Hidden columns have width 0.

@@ -31,7 +31,8 @@ func withoutMedia(data []byte) []byte {
 // convertDateFieldsToText converts date fields to plain text (ECMA-376, Part 1, 21.1.2.2.4).
 func convertDateFieldsToText(data []byte) []byte {
 	editor := &xmlEditor{data: data}
-	inDateField, paragraph := false, -1
+	inDateField := false
+	paragraph := -1
 	ok := editor.walk(func(e xmlToken) {
 		switch {
 		case e.start != nil && e.start.Name.Local == "fld" && strings.HasPrefix(e.attr("type"), "datetime") && data[e.to-2] != '/':

@@ -61,11 +61,13 @@ func writePptx(t *testing.T, slides ...string) string {
 		"ppt/notesSlides/_rels/notesSlide1.xml.rels": relationshipsXML(relationshipXML("r1", "slide", "../slides/slide1.xml")),
 	}
 	for n, shapes := range slides {
-		name, hidden := fmt.Sprintf("slides/slide%d.xml", n+1), ""
+		name := fmt.Sprintf("slides/slide%d.xml", n+1)
+		hidden := ""
 		if n > 0 && n == len(slides)-1 {
 			hidden = ` show="0"`
 		}
-		types, links = append(types, override(name, "presentationml.slide")), append(links, relationshipXML(fmt.Sprintf("s%d", n), "slide", name))
+		types = append(types, override(name, "presentationml.slide"))
+		links = append(links, relationshipXML(fmt.Sprintf("s%d", n), "slide", name))
 		list += fmt.Sprintf(`<p:sldId id="%d" r:id="s%d"/>`, 256+n, n)
 		from["ppt/"+name] = xmlHeader + `<p:sld` + slideNamespaces + hidden + `>` + slideTree(shapes) + `</p:sld>`
 		own := []string{relationshipXML("r1", "slideLayout", "../slideLayouts/slideLayout1.xml")}

@@ -115,7 +115,8 @@ func (r *passageReader) visit(e xmlToken) {
 		if e.endTagName == "p" {
 			r.endPassage()
 		}
-		if r.open = r.open[:max(0, len(r.open)-1)]; len(r.open) < r.skipDepth {
+		r.open = r.open[:max(0, len(r.open)-1)]
+		if len(r.open) < r.skipDepth {
 			r.skipDepth = 0
 		}
 	case r.skipDepth == 0 && r.parent(0) == "t":
@@ -156,7 +157,8 @@ func scanWordText(z *zip.Reader) *wordTextReader {
 	})
 	r.place = textcheck.Paragraph
 	walkPart(z, "word/document.xml", r.visit)
-	r.place, r.ref = textcheck.Footnote, ""
+	r.place = textcheck.Footnote
+	r.ref = ""
 	walkPart(z, "word/footnotes.xml", r.visit)
 	walkPart(z, "word/endnotes.xml", r.visit)
 	return r
@@ -184,8 +186,10 @@ func (r *wordTextReader) visit(e xmlToken) {
 		r.passageReader.visit(e)
 	}
 	if e.endTagName == "tbl" {
-		if r.openTables--; r.openTables == 0 && r.place == textcheck.Table {
-			r.place, r.ref = textcheck.Paragraph, ""
+		r.openTables--
+		if r.openTables == 0 && r.place == textcheck.Table {
+			r.place = textcheck.Paragraph
+			r.ref = ""
 		}
 	}
 	if e.start != nil {
@@ -197,9 +201,11 @@ func (r *wordTextReader) onStart(e xmlToken) {
 	isRunProperty := r.parent(2) == "r"
 	switch name := e.start.Name.Local; name {
 	case "tbl":
-		if r.openTables++; r.openTables == 1 && r.place == textcheck.Paragraph {
+		r.openTables++
+		if r.openTables == 1 && r.place == textcheck.Paragraph {
 			r.tables++
-			r.place, r.ref = textcheck.Table, strconv.Itoa(r.tables)
+			r.place = textcheck.Table
+			r.ref = strconv.Itoa(r.tables)
 		}
 	case "fldChar":
 		r.openFields = max(0, r.openFields+map[string]int{"begin": 1, "end": -1}[e.attr("fldCharType")])
@@ -241,10 +247,12 @@ func (r *wordTextReader) onNoteStart(e xmlToken) {
 // listSlides returns the parts of a presentation's slides, in order.
 func listSlides(z *zip.Reader) (slides []string) {
 	const presentation = "ppt/presentation.xml"
-	parts, seen := readRelationships(z, presentation), map[string]bool{"": true}
+	parts := readRelationships(z, presentation)
+	seen := map[string]bool{"": true}
 	visitElements(z, presentation, func(name string, e xmlToken) {
 		if part := parts[e.relationshipID()]; name == "sldId" && !seen[part] {
-			seen[part], slides = true, append(slides, part)
+			seen[part] = true
+			slides = append(slides, part)
 		}
 	})
 	return slides

@@ -68,7 +68,8 @@ func readWorkbookText(z *zip.Reader) []textcheck.Passage {
 	const workbook = "xl/workbook.xml"
 	r := newWorkbookTextReader(z)
 	var sheets []xmlToken
-	printAreas, areaOf := map[string][]cellRange{}, ""
+	printAreas := map[string][]cellRange{}
+	areaOf := ""
 	walkPart(z, workbook, func(e xmlToken) {
 		switch {
 		case e.start != nil && e.start.Name.Local == "sheet":
@@ -81,9 +82,12 @@ func readWorkbookText(z *zip.Reader) []textcheck.Passage {
 			areaOf = ""
 		}
 	})
-	parts, seen := readRelationships(z, workbook), map[string]bool{}
+	parts := readRelationships(z, workbook)
+	seen := map[string]bool{}
 	for n, sheet := range sheets {
-		if part, state := parts[sheet.relationshipID()], sheet.attr("state"); !seen[part] && (state == "" || state == "visible") {
+		part := parts[sheet.relationshipID()]
+		state := sheet.attr("state")
+		if !seen[part] && (state == "" || state == "visible") {
 			seen[part] = true
 			r.readSheet(part, sheet.attr("name"), printAreas[strconv.Itoa(n)])
 		}
@@ -110,7 +114,8 @@ func readSharedStrings(z *zip.Reader) (out []string) {
 var builtInNumberFormats = map[string]string{"": "General", "0": "General", "1": "0", "2": "0.00", "3": "0", "4": "0.00", "37": "0", "38": "0", "39": "0.00", "40": "0.00", "41": "0", "43": "0.00"}
 
 func readNumberFormats(z *zip.Reader) (out []string) {
-	custom, inCellFormats := map[string]string{}, false
+	custom := map[string]string{}
+	inCellFormats := false
 	walkPart(z, "xl/styles.xml", func(e xmlToken) {
 		switch {
 		case e.start == nil:
@@ -155,7 +160,8 @@ func (r *workbookTextReader) readSheet(part, name string, printArea []cellRange)
 		}
 		text := r.displayedText(c)
 		cell, err := excelize.CoordinatesToCellName(c.column, c.row)
-		if r.textBytes += len(text); err == nil && text != "" && r.textBytes <= maxWorkbookTextBytes {
+		r.textBytes += len(text)
+		if err == nil && text != "" && r.textBytes <= maxWorkbookTextBytes {
 			r.passages = append(r.passages, textcheck.Passage{Place: textcheck.Cell, Ref: name + "!" + cell, Text: text})
 		}
 	}
@@ -168,7 +174,8 @@ func readCells(z *zip.Reader, part string) (cells []sheetCell, hiddenColumns, me
 	isRowHidden, inValue := false, false
 	walkPart(z, part, func(e xmlToken) {
 		if e.start == nil {
-			if inValue = inValue && e.endTagName == ""; inValue {
+			inValue = inValue && e.endTagName == ""
+			if inValue {
 				value.Write(e.text)
 			}
 			if e.endTagName == "c" && !isRowHidden && value.Len() > 0 {
@@ -185,7 +192,9 @@ func readCells(z *zip.Reader, part string) (cells []sheetCell, hiddenColumns, me
 				hiddenColumns = append(hiddenColumns, cellRange{first, 1, last, excelize.TotalRows})
 			}
 		case "row":
-			cell.column, cell.row, isRowHidden = 0, cell.row+1, isTrue(e.attr("hidden")) || e.attr("ht") == "0"
+			cell.column = 0
+			cell.row = cell.row + 1
+			isRowHidden = isTrue(e.attr("hidden")) || e.attr("ht") == "0"
 		case "c":
 			cell = sheetCell{column: cell.column + 1, row: cell.row, valueType: e.attr("t"), style: e.attr("s")}
 			if column, row, err := excelize.CellNameToCoordinates(e.attr("r")); err == nil {

@@ -75,11 +75,13 @@ func requiredWorkbookParts(name string, relations []byte) map[string]bool {
 // isBalancedXML reports whether data has at least one element and all elements are closed.
 func isBalancedXML(data []byte) bool {
 	m := &xmlEditor{data: data}
-	depth, hasElement := 0, false
+	depth := 0
+	hasElement := false
 	ok := m.walk(func(e xmlToken) {
 		switch {
 		case e.start != nil:
-			depth, hasElement = depth+1, true
+			depth = depth + 1
+			hasElement = true
 		case e.endTagName != "":
 			depth--
 		}

@@ -23,7 +23,8 @@ func TestCorruptWorkbooksAreRefused(t *testing.T) {
 	} {
 		before := parts[name]
 		parts[name] = damage(before)
-		if err := c.Convert(t.Context(), writeArchive(t, "x.xlsx", parts), "x", expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: document.CodeBroken}) {
+		err := c.Convert(t.Context(), writeArchive(t, "x.xlsx", parts), "x", expectNoPDF(t))
+		if !errors.Is(err, &document.Refusal{Code: document.CodeBroken}) {
 			t.Errorf("%s: %v", name, err)
 		}
 		parts[name] = before

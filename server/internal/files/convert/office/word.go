@@ -87,12 +87,14 @@ func (f *fieldFreezer) onStart(token xmlToken) {
 		s.instruction.WriteString(token.attr("instr"))
 		f.openFields = append(f.openFields, s)
 	case "fldChar":
-		f.markerOffset, f.markerKind = token.from, token.attr("fldCharType")
+		f.markerOffset = token.from
+		f.markerKind = token.attr("fldCharType")
 		if f.markerKind == "begin" {
 			f.openFields = append(f.openFields, &wordField{})
 		}
 	case "instrText":
-		f.markerOffset, f.markerKind = token.from, name
+		f.markerOffset = token.from
+		f.markerKind = name
 	case "t":
 		f.markerKind = name
 	}

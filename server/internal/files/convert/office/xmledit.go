@@ -119,7 +119,8 @@ func (editor *xmlEditor) namespacePrefix(token xmlToken) string {
 
 // removeElements returns the XML without the elements that have one of the names.
 func removeElements(data []byte, names ...string) []byte {
-	editor, from := &xmlEditor{data: data}, 0
+	editor := &xmlEditor{data: data}
+	from := 0
 	editor.walk(func(e xmlToken) {
 		if e.start != nil && slices.Contains(names, e.start.Name.Local) {
 			from = e.from

@@ -111,7 +111,8 @@ func (p flatOPCPart) content() ([]byte, error) {
 // flatOPCToZip returns the parts of a Flat OPC file as a ZIP archive, and the archive's list of content types.
 func flatOPCToZip(text string) (archive, contentTypes []byte, err error) {
 	var out bytes.Buffer
-	w, decoder := zip.NewWriter(&out), xml.NewDecoder(strings.NewReader(text))
+	w := zip.NewWriter(&out)
+	decoder := xml.NewDecoder(strings.NewReader(text))
 	contentTypes = []byte(xmlDeclaration + `<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">`)
 	for range maxArchiveParts {
 		part, err := readFlatOPCPart(decoder)

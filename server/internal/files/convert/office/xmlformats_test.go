@@ -26,7 +26,8 @@ func toFlatOPC(t *testing.T, file string) string {
 	parts := readParts(t, file)
 	out := xmlHeader + `<?mso-application progid="Word.Document"?><pkg:package xmlns:pkg="http://schemas.microsoft.com/office/2006/xmlPackage">`
 	for _, name := range slices.Sorted(maps.Keys(parts)) {
-		if m := regexp.MustCompile(`PartName="/` + regexp.QuoteMeta(name) + `" ContentType="([^"]+)"`).FindStringSubmatch(parts["[Content_Types].xml"]); m != nil {
+		m := regexp.MustCompile(`PartName="/` + regexp.QuoteMeta(name) + `" ContentType="([^"]+)"`).FindStringSubmatch(parts["[Content_Types].xml"])
+		if m != nil {
 			out += fmt.Sprintf(`<pkg:part pkg:name="/%s" pkg:contentType="%s"><pkg:xmlData>%s</pkg:xmlData></pkg:part>`, name, m[1], strings.TrimPrefix(parts[name], xmlHeader))
 		} else if strings.HasSuffix(name, ".rels") {
 			out += fmt.Sprintf("<pkg:part pkg:name=\"/%s\" pkg:contentType=\"application/vnd.openxmlformats-package.relationships+xml\"><pkg:binaryData>\r\n %s\r\n</pkg:binaryData></pkg:part>",

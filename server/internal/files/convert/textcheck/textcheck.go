@@ -101,7 +101,8 @@ func Compare(source []Passage, result string) []Difference {
 // how often the source has each word. Passages that the result contains in one piece are matched first, so that the
 // loss of a common word is attributed to the passage that lost it.
 func matchWholeWords(source []Passage, result *suffixarray.Index, unmatched map[string]int) (missing [][]token, sourceCount map[string]int) {
-	missing, sourceCount = make([][]token, len(source)), map[string]int{}
+	missing = make([][]token, len(source))
+	sourceCount = map[string]int{}
 	match := func(i int, tokens []token) {
 		for _, t := range tokens {
 			sourceCount[t.key]++
@@ -166,7 +167,8 @@ func tokenize(text string) []token {
 			continue
 		}
 		word := string(runes[from:to])
-		out, from = append(out, token{word, separatorRemover.Replace(strings.ToLower(word))}), to
+		out = append(out, token{word, separatorRemover.Replace(strings.ToLower(word))})
+		from = to
 	}
 	return out
 }

@@ -47,7 +47,8 @@ func HidesLetters(before, after *image.Gray) bool {
 			return true
 		}
 		if s.contrast(after, ink)/s.contrast(before, ink) < minKeptContrast {
-			if obscured++; obscured > maxCrossedLetters || s.isBlotted(after) {
+			obscured++
+			if obscured > maxCrossedLetters || s.isBlotted(after) {
 				return true
 			}
 		}
@@ -66,7 +67,8 @@ func KeepsInk(before, after *image.Gray) bool {
 		if !isInk || i > 0 && i+1 < len(ink) && ink[i-1] && ink[i+1] {
 			continue
 		}
-		if total++; !slices.ContainsFunc(after.Pix[max(i-1, 0):min(i+2, len(ink))], isMarked) { // rounding may shift it by a pixel
+		total++
+		if !slices.ContainsFunc(after.Pix[max(i-1, 0):min(i+2, len(ink))], isMarked) { // rounding may shift it by a pixel
 			lost++
 		}
 	}
@@ -79,7 +81,8 @@ func distance(a, b uint8) uint8 { return max(a, b) - min(a, b) }
 func (s shape) isErased(before, after *image.Gray, paper uint8) bool {
 	erased := 0
 	for _, i := range s.pixels {
-		if left := distance(after.Pix[i], paper); left < maxNoise || left < minContrast && distance(before.Pix[i], after.Pix[i]) >= minContrast {
+		left := distance(after.Pix[i], paper)
+		if left < maxNoise || left < minContrast && distance(before.Pix[i], after.Pix[i]) >= minContrast {
 			erased++
 		}
 	}
@@ -123,7 +126,8 @@ type shape struct {
 }
 
 func findShapes(ink []bool, width int) (shapes []shape) {
-	bounds, unseen := image.Rect(0, 0, width, len(ink)/width), slices.Clone(ink)
+	bounds := image.Rect(0, 0, width, len(ink)/width)
+	unseen := slices.Clone(ink)
 	for start := range unseen {
 		if !unseen[start] {
 			continue
@@ -135,7 +139,8 @@ func findShapes(ink []bool, width int) (shapes []shape) {
 			s.box = s.box.Union(image.Rect(x, y, x+1, y+1))
 			for n := range 9 {
 				if p := image.Pt(x+n%3-1, y+n/3-1); p.In(bounds) && unseen[p.Y*width+p.X] {
-					unseen[p.Y*width+p.X], s.pixels = false, append(s.pixels, p.Y*width+p.X)
+					unseen[p.Y*width+p.X] = false
+					s.pixels = append(s.pixels, p.Y*width+p.X)
 				}
 			}
 		}
@@ -154,7 +159,8 @@ func (s shape) contrast(img *image.Gray, ink []bool) float64 {
 	for y := around.Min.Y; y < around.Max.Y; y++ {
 		for i := y*img.Stride + around.Min.X; i < y*img.Stride+around.Max.X; i++ {
 			if !ink[i] {
-				paperSum, paperCount = paperSum+int(img.Pix[i]), paperCount+1
+				paperSum = paperSum + int(img.Pix[i])
+				paperCount = paperCount + 1
 			}
 		}
 	}

@@ -70,7 +70,8 @@ func (p *PDF) AppendUpdate(objects map[int]string) {
 	b.Write(p.data)
 	at := map[int]int{}
 	for _, n := range slices.Sorted(maps.Keys(objects)) {
-		p.objects[n], at[n] = objects[n], b.Len()
+		p.objects[n] = objects[n]
+		at[n] = b.Len()
 		fmt.Fprintf(&b, "%d 0 obj\n%s\nendobj\n", n, objects[n])
 	}
 	before := ""
@@ -131,14 +132,16 @@ func (p *PDF) SignWith(sign func(data []byte) []byte) {
 	p.t.Helper()
 	next := p.nextObjectNumber()
 	field := p.emptyFieldNumber
-	if p.emptyFieldNumber = 0; field == 0 {
+	p.emptyFieldNumber = 0
+	if field == 0 {
 		field = next
 		p.fieldObjectNumbers = append(p.fieldObjectNumbers, field)
 		next++
 	}
 	catalogObject, pageObject := p.catalogAndPage()
 	seal := fmt.Sprintf("0.8 0 0 RG 2 w 1 1 158 48 re S 0.8 0 0 rg BT /F 12 Tf 10 20 Td (Seal %d) Tj ET", len(p.fieldObjectNumbers))
-	widget, box := p.fieldObject(field, fmt.Sprintf("/V %d 0 R/AP<</N %d 0 R>>", next, next+1)), "[0 0 160 50]"
+	widget := p.fieldObject(field, fmt.Sprintf("/V %d 0 R/AP<</N %d 0 R>>", next, next+1))
+	box := "[0 0 160 50]"
 	if a := p.Appearance; a.Rect != "" {
 		widget = fmt.Sprintf("<</Type/Annot/Subtype/Widget/FT/Sig/T(s%d)%s/Rect%s/P 3 0 R/V %d 0 R/AP<</N %d 0 R>>>>", field, cmp.Or(a.Entries, "/F 132"), a.Rect, next, next+1)
 		seal, box = a.Content, a.Rect

@@ -53,7 +53,8 @@ func (s *Signer) RevocationList(t testing.TB, issuedAt time.Time, revoked ...x50
 // SignRevocationList gives a list a number and a validity of one week, and returns it signed, in DER.
 func (s *Signer) SignRevocationList(t testing.TB, list *x509.RevocationList) []byte {
 	t.Helper()
-	list.Number, list.NextUpdate = big.NewInt(list.ThisUpdate.Unix()), list.ThisUpdate.AddDate(0, 0, 7)
+	list.Number = big.NewInt(list.ThisUpdate.Unix())
+	list.NextUpdate = list.ThisUpdate.AddDate(0, 0, 7)
 	der, err := x509.CreateRevocationList(rand.Reader, list, s.Certificate, s.key)
 	if err != nil {
 		t.Fatal(err)
@@ -81,9 +82,11 @@ func issueCertificate(t testing.TB, by *Signer, c *x509.Certificate) *Signer {
 		t.Fatal(err)
 	}
 	c.SerialNumber.Add(c.SerialNumber, big.NewInt(1))
-	parent, parentKey := c, key
+	parent := c
+	parentKey := key
 	if by != nil {
-		parent, parentKey = by.Certificate, by.key
+		parent = by.Certificate
+		parentKey = by.key
 	}
 	der, err := x509.CreateCertificate(rand.Reader, c, parent, key.Public(), parentKey)
 	if err != nil {

@@ -24,7 +24,8 @@ func editionKey(id string, issued time.Time) string {
 
 // keepEdition stores a list that is about to be replaced.
 func (s *Store) keepEdition(ctx context.Context, old entry, by string, at time.Time) error {
-	if err := s.kv.Put(ctx, kvstore.File{Name: editionKey(old.ID, old.ValidFrom), Title: old.Name, By: by, At: at, Data: old.der}); err != nil {
+	err := s.kv.Put(ctx, kvstore.File{Name: editionKey(old.ID, old.ValidFrom), Title: old.Name, By: by, At: at, Data: old.der})
+	if err != nil {
 		return err
 	}
 	return s.pruneEditions(ctx, old.ID, maxEarlierEditions)
@@ -59,14 +60,16 @@ func (s *Store) CurrentAndAt(ctx context.Context, times []time.Time) (*Set, erro
 		next := editionKey(e.ID, e.ValidFrom)
 		for _, f := range slices.Backward(editions) {
 			wasNewest := slices.ContainsFunc(times, func(t time.Time) bool { return f.Name <= editionKey(e.ID, t) && editionKey(e.ID, t) < next })
-			if next = f.Name; !wasNewest {
+			next = f.Name
+			if !wasNewest {
 				continue
 			}
 			if f, _, err = s.kv.Open(ctx, f.Name); err != nil {
 				return nil, err
 			}
 			if size := len(e.der) + len(f.Data); totalBytes+size <= maxEditionBytes {
-				totalBytes, out.entries = totalBytes+size, append(out.entries, parseFile(f.Data)...)
+				totalBytes = totalBytes + size
+				out.entries = append(out.entries, parseFile(f.Data)...)
 			}
 		}
 	}

@@ -12,13 +12,15 @@ import (
 )
 
 func TestValidationDataHasTheListThatWasNewestAtTheSignature(t *testing.T) { // [O19]
-	store, signer := trust.NewStore(sqlitetest.New(t).KVStore(), ""), signtest.NewTimestampAuthority()
+	store := trust.NewStore(sqlitetest.New(t).KVStore(), "")
+	signer := signtest.NewTimestampAuthority()
 	start := time.Date(2026, 1, 5, 0, 0, 0, 0, time.UTC)
 	var lists []string
 	for week := range 16 {
 		list := signer.RevocationListAt(start.AddDate(0, 0, 7*week))
 		lists = append(lists, string(list))
-		if err := errors.Join(store.Add(t.Context(), signer.Issuer.Raw, "admin", start), store.Add(t.Context(), list, "admin", start)); err != nil {
+		err := errors.Join(store.Add(t.Context(), signer.Issuer.Raw, "admin", start), store.Add(t.Context(), list, "admin", start))
+		if err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -60,7 +60,8 @@ func parseFile(data []byte) (out []entry) {
 	// because the last byte of DER data can have any value.
 	var der asn1.RawValue
 	if _, err := asn1.Unmarshal(data, &der); err == nil {
-		if out = parseEntryOrBundle(der.FullBytes); len(out) > 0 {
+		out = parseEntryOrBundle(der.FullBytes)
+		if len(out) > 0 {
 			return out
 		}
 	}
@@ -125,8 +126,9 @@ func newListEntry(crl *x509.RevocationList) entry {
 	for _, r := range crl.RevokedCertificateEntries {
 		list.revocations[r.SerialNumber.String()] = revocation{r.RevocationTime, r.ReasonCode == reasonKeyCompromise || r.ReasonCode == reasonCACompromise}
 	}
-	crl.RevokedCertificateEntries, crl.RevokedCertificates = nil, nil //nolint:staticcheck // frees the deprecated copy too
-	var scope []byte                                                  // a CA may divide its certificates among several lists
+	crl.RevokedCertificateEntries = nil
+	crl.RevokedCertificates = nil //nolint:staticcheck // frees the deprecated copy too
+	var scope []byte              // a CA may divide its certificates among several lists
 	for _, e := range crl.Extensions {
 		list.isDelta = list.isDelta || e.Id.Equal(oidDeltaIndicator)
 		if e.Id.Equal(oidDistributionPoint) {

@@ -78,7 +78,8 @@ func (s *Store) load(ctx context.Context) (*Set, error) {
 		}
 		add(f.Data, false)
 	}
-	s.cached, s.cachedFiles = newSet(byID), state
+	s.cached = newSet(byID)
+	s.cachedFiles = state
 	return s.cached, nil
 }
 

@@ -48,9 +48,11 @@ func current(t *testing.T, s *trust.Store) *trust.Set {
 func TestCheck(t *testing.T) {
 	root := signaturetest.NewCA(t, "Root")
 	ca := root.IssueCA(t, "CA")
-	an, other := ca.Issue(t, "An", "", 2024, 2029), ca.Issue(t, "Bình", "", 2024, 2029)
+	an := ca.Issue(t, "An", "", 2024, 2029)
+	other := ca.Issue(t, "Bình", "", 2024, 2029)
 	const keyCompromise, affiliationChanged = 1, 3
-	rootFile, caFile := root.Certificate.Raw, ca.Certificate.Raw
+	rootFile := root.Certificate.Raw
+	caFile := ca.Certificate.Raw
 	for name, c := range map[string]struct {
 		files [][]byte
 		want  trust.Result
@@ -133,8 +135,12 @@ func TestAddRejects(t *testing.T) {
 }
 
 func TestDirectoryAndStoredEntries(t *testing.T) {
-	a, b, c, d := signaturetest.NewCA(t, "A"), signaturetest.NewCA(t, "B"), signaturetest.NewCA(t, "C"), signaturetest.NewCA(t, "D")
-	dir, kv := filepath.Join(t.TempDir(), "authorities"), sqlitetest.New(t).KVStore()
+	a := signaturetest.NewCA(t, "A")
+	b := signaturetest.NewCA(t, "B")
+	c := signaturetest.NewCA(t, "C")
+	d := signaturetest.NewCA(t, "D")
+	dir := filepath.Join(t.TempDir(), "authorities")
+	kv := sqlitetest.New(t).KVStore()
 	s := trust.NewStore(kv, dir)
 	wantEntries := func(s *trust.Store, want string) {
 		t.Helper()

@@ -68,7 +68,8 @@ func parse(der []byte) (token *timestamp.Timestamp, signer *x509.Certificate, er
 		return nil, nil, err
 	}
 	// timestamp.Parse accepts a token without certificates, and does not check its signature.
-	if signer = message.GetOnlySigner(); signer == nil {
+	signer = message.GetOnlySigner()
+	if signer == nil {
 		return nil, nil, errors.New("it lacks the certificate of its signer")
 	}
 	if token, err = timestamp.Parse(der); err != nil {

@@ -44,7 +44,8 @@ func TestVerify(t *testing.T) {
 func FuzzVerify(f *testing.F) {
 	f.Add(authority.Timestamp(data, at))
 	f.Fuzz(func(t *testing.T, token []byte) {
-		if got, err := Verify(token, bytes.NewReader(data)); err == nil && !got.Time.Equal(at) || err != nil && !errors.Is(err, ErrInvalid) {
+		got, err := Verify(token, bytes.NewReader(data))
+		if err == nil && !got.Time.Equal(at) || err != nil && !errors.Is(err, ErrInvalid) {
 			t.Errorf("got %+v, %v", got, err)
 		}
 	})
@@ -52,7 +53,8 @@ func FuzzVerify(f *testing.F) {
 
 func TestRequestFromOpenSSL(t *testing.T) {
 	token, der, err := Request(t.Context(), authority.ServeWithOpenSSL(t).URL, data)
-	if again, verifyErr := Verify(der, bytes.NewReader(data)); errors.Join(err, verifyErr) != nil || !again.Time.Equal(token.Time) || time.Since(token.Time).Abs() > time.Hour {
+	again, verifyErr := Verify(der, bytes.NewReader(data))
+	if errors.Join(err, verifyErr) != nil || !again.Time.Equal(token.Time) || time.Since(token.Time).Abs() > time.Hour {
 		t.Errorf("got %+v, %v, %v", token, err, verifyErr)
 	}
 }

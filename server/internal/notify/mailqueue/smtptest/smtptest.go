@@ -142,7 +142,8 @@ func (t *session) handleCommand(line string) bool {
 		t.handleEHLO()
 	case "STARTTLS":
 		t.reply("220 go ahead")
-		t.conn, t.encrypted = tls.Server(t.conn, t.TLS), true
+		t.conn = tls.Server(t.conn, t.TLS)
+		t.encrypted = true
 		t.text = textproto.NewConn(t.conn)
 	case "AUTH":
 		t.handleAuth(rest)

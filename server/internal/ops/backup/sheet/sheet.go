@@ -83,7 +83,8 @@ func (s *Sheet) keyLines() []string {
 	rest := strings.TrimPrefix(s.Key, keyPrefix)
 	var groups []string
 	for len(rest) > ConfirmationCodeLength {
-		groups, rest = append(groups, rest[:4]), rest[4:]
+		groups = append(groups, rest[:4])
+		rest = rest[4:]
 	}
 	groups = append(groups, rest)
 	half := len(groups) / 2

@@ -89,7 +89,8 @@ func put(t *testing.T, s *blob.Cache, content string) string {
 func TestStoreUnavailable(t *testing.T) {
 	remote := s3test.New(t)
 	s := open(t, remote.Address, t.TempDir())
-	cached, uncached := put(t, s, "tờ trình"), put(t, open(t, remote.Address, t.TempDir()), "báo cáo")
+	cached := put(t, s, "tờ trình")
+	uncached := put(t, open(t, remote.Address, t.TempDir()), "báo cáo")
 	remote.SetUnavailable(true)
 	if _, err := s.Path(cached); err != nil {
 		t.Errorf("Path of a cached file: %v", err)

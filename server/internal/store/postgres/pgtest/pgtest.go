@@ -178,13 +178,15 @@ func (s *Server) dataDir() string { return filepath.Join(s.dir, "data") }
 
 func (s *Server) command(name string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(context.Background(), filepath.Join(s.binDir, name), args...) //nolint:gosec // PostgreSQL's own programs
-	cmd.SysProcAttr, cmd.Dir = &syscall.SysProcAttr{Setpgid: true, Credential: s.runAs}, s.dir
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Credential: s.runAs}
+	cmd.Dir = s.dir
 	return cmd
 }
 
 // Run starts the server, or restarts it after Kill, and waits until it accepts connections.
 func (s *Server) Run() error {
-	output, exited := &bytes.Buffer{}, make(chan struct{})
+	output := &bytes.Buffer{}
+	exited := make(chan struct{})
 	args := []string{"-D", s.dataDir(), "-k", s.dir, "-c", "listen_addresses=", "-c", "max_connections=40"}
 	for _, setting := range s.settings {
 		args = append(args, "-c", setting)
@@ -194,7 +196,8 @@ func (s *Server) Run() error {
 	if err := cmd.Start(); err != nil {
 		return err
 	}
-	s.processGroupID, s.exited = cmd.Process.Pid, exited
+	s.processGroupID = cmd.Process.Pid
+	s.exited = exited
 	go func() { _ = cmd.Wait(); close(exited) }() // the output is more informative
 	for {
 		err := s.exec("postgres", "SELECT")
@@ -293,13 +296,15 @@ func (s *Server) Database(t testing.TB) string {
 func (s *Server) DumpAndRestore(t testing.TB, from string) string {
 	t.Helper()
 	to := s.Database(t)
-	dump, restore := s.command("pg_dump", "--format", "custom", from), s.command("pg_restore", "--exit-on-error", "--no-owner", "--dbname", to)
+	dump := s.command("pg_dump", "--format", "custom", from)
+	restore := s.command("pg_restore", "--exit-on-error", "--no-owner", "--dbname", to)
 	var err error
 	if restore.Stdin, err = dump.StdoutPipe(); err != nil {
 		t.Fatal(err)
 	}
 	var dumpOutput, restoreOutput bytes.Buffer
-	dump.Stderr, restore.Stderr = &dumpOutput, &restoreOutput
+	dump.Stderr = &dumpOutput
+	restore.Stderr = &restoreOutput
 	if err := errors.Join(dump.Start(), restore.Run(), dump.Wait()); err != nil {
 		t.Fatalf("%v: %s%s", err, &dumpOutput, &restoreOutput)
 	}

@@ -41,6 +41,7 @@ func AcquireRoom(t testing.TB, url, name string) *cluster.Room {
 	if acquired, err := registry.Acquire(t.Context(), r, node, node); err != nil || !acquired {
 		t.Fatalf("cannot acquire the room: %v", err)
 	}
-	r.OwnerID, r.OwnershipTerm = node.ID(), r.OwnershipTerm+1
+	r.OwnerID = node.ID()
+	r.OwnershipTerm = r.OwnershipTerm + 1
 	return &r
 }

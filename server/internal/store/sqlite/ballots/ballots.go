@@ -393,7 +393,8 @@ func (w *batchWriter) add(ballot ballotbox.Ballot) (rejection, err error) {
 	if b.Sealed {
 		return ballotbox.ErrVoteEnded, nil
 	}
-	s.data, s.changed = b.Insert(s.data, record, b.ballotsPerSlot), true
+	s.data = b.Insert(s.data, record, b.ballotsPerSlot)
+	s.changed = true
 	return nil, nil
 }
 

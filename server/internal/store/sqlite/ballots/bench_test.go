@@ -55,7 +55,9 @@ func BenchmarkAdd(b *testing.B) {
 			journal := newUnindexedTableInserter(b, n, "_pragma=page_size(16384)&_pragma=journal_mode(DELETE)&_pragma=synchronous(EXTRA)&_pragma=secure_delete(ON)")
 			wal := newUnindexedTableInserter(b, n, "_journal_mode=WAL&_synchronous=FULL")
 			var storeTime, journalTime, walTime time.Duration
-			total, next, round := 0, 0, 0
+			total := 0
+			next := 0
+			round := 0
 			storetest.CreateBox(b, s, testVoteID, 1, 1000)
 			for b.Loop() {
 				if next+n > 1000 { // a full box: the next vote

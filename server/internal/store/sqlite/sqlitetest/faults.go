@@ -28,7 +28,8 @@ func (f *failures) next() (err error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if len(f.errs) > 0 {
-		err, f.errs = f.errs[0], f.errs[1:]
+		err = f.errs[0]
+		f.errs = f.errs[1:]
 	}
 	return err
 }

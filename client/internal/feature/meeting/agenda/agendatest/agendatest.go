@@ -79,6 +79,7 @@ func (m *Meeting) View(person meeting.PersonID) session.View {
 func (m *Meeting) OfflineView(person meeting.PersonID, c meeting.Command) session.View {
 	m.MustExecute(person, c)
 	v := m.View(person)
-	v.ConnState, v.Outbox = session.ConnOffline, []replica.OutboxCommand{{Stream: protocol.MeetingStream("m"), Command: c, At: CommandTime}}
+	v.ConnState = session.ConnOffline
+	v.Outbox = []replica.OutboxCommand{{Stream: protocol.MeetingStream("m"), Command: c, At: CommandTime}}
 	return v
 }

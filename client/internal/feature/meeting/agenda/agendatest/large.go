@@ -37,7 +37,10 @@ func NewSitting(t testing.TB, size Size) *Meeting {
 		}
 	}
 	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
-	plan.Question, plan.Seconds, plan.AllowLate, plan.WaitForOffline = "Thông qua?", 45, true, false
+	plan.Question = "Thông qua?"
+	plan.Seconds = 45
+	plan.AllowLate = true
+	plan.WaitForOffline = false
 	for n := range size.Items {
 		m.AddItem(Item(n), 20)
 		m.MustExecute("van", meeting.PrepareVote{Item: Item(n), Vote: "v", Plan: plan})
@@ -63,8 +66,11 @@ func (m *Meeting) OfficeView(person meeting.PersonID) session.View {
 	for n := range m.earlierMeetings {
 		past := protocol.MeetingSummary{ID: fmt.Sprint("m", n), Title: "Phiên họp", Phase: string(meeting.Closed),
 			Starts: CommandTime.Add(-time.Duration(n+1) * 34 * time.Hour), Roles: []string{string(meeting.Secretary)}}
-		if v.MeetingList = append(v.MeetingList, past); n%4 == 0 {
-			past.ID, past.Purpose, past.Consultation.Stage = fmt.Sprint("c", n), string(meeting.ForOpinions), string(meeting.StageClosed)
+		v.MeetingList = append(v.MeetingList, past)
+		if n%4 == 0 {
+			past.ID = fmt.Sprint("c", n)
+			past.Purpose = string(meeting.ForOpinions)
+			past.Consultation.Stage = string(meeting.StageClosed)
 			v.NonMeetings = append(v.NonMeetings, past)
 		}
 	}

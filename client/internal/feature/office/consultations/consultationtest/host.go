@@ -51,7 +51,9 @@ type Host struct {
 // Execute gives a command as a person, or as the server if who is empty.
 func (h *Host) Execute(who meeting.PersonID, cmd meeting.Command) error {
 	named := func(p meeting.Participant, id roster.PersonID) meeting.Participant {
-		p.Name, p.Position, p.Order = people[id].Name, people[id].Position, people[id].Order
+		p.Name = people[id].Name
+		p.Position = people[id].Position
+		p.Order = people[id].Order
 		return p
 	}
 	switch c := cmd.(type) {
@@ -71,7 +73,8 @@ func (h *Host) Execute(who meeting.PersonID, cmd meeting.Command) error {
 // Submit implements device.Host.
 func (h *Host) Submit(id string, cmd meeting.Command) error {
 	err := h.Execute(h.User, cmd)
-	if h.ID = id; err == nil && h.Offline {
+	h.ID = id
+	if err == nil && h.Offline {
 		h.outbox = append(h.outbox, replica.OutboxCommand{Stream: protocol.MeetingStream(id), Command: cmd})
 	}
 	return err

@@ -30,8 +30,11 @@ func Sample() Fake {
 	document := func(folder meeting.ItemID, id meeting.DocumentID, title string, pages int) agenda.DocumentRow {
 		return agenda.DocumentRow{Item: folder, ID: id, Title: title, Version: 1, PageCount: pages}
 	}
-	law, live := document("laws", "law", "Luật Tổ chức chính quyền địa phương số 72/2025/QH15", 54), agenda.Status{ConnState: session.ConnLive}
-	law.LastReadPage, law.LastReadVersion, law.Progress = 12, 1, session.DownloadProgress{CachedPages: 54, TotalPages: 54}
+	law := document("laws", "law", "Luật Tổ chức chính quyền địa phương số 72/2025/QH15", 54)
+	live := agenda.Status{ConnState: session.ConnLive}
+	law.LastReadPage = 12
+	law.LastReadVersion = 1
+	law.Progress = session.DownloadProgress{CachedPages: 54, TotalPages: 54}
 	return Fake{
 		Shared: library.Shelf{Status: live, ID: meeting.SharedShelfID, Loaded: true, CanEdit: true, CanUpload: true, UsedBytes: 48_200_000, QuotaBytes: meeting.MaxSharedShelfBytes,
 			Folders: []library.Folder{
